@@ -13,12 +13,10 @@
 
   <artifactId>gossip-testkit-examples</artifactId>
   <name>Hearsay :: gossip-testkit-examples</name>
-  <description>Example adapters for transport and cryptography that need only the JDK</description>
+  <description>An example crypto adapter and an example dissemination strategy</description>
 
   <properties>
     <module.name>gossip.testkit.examples</module.name>
-    <!-- The JDK's TLS is faster with optimized code even in a short run. -->
-    <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>
 
   <dependencies>
@@ -29,10 +27,6 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-socket</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
+import com.google.inject.Binder;
 import com.google.inject.Module;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
@@ -9,10 +10,8 @@ import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.StartupPlan;
-import dev.hearsay.bootstrap.wiring.BcCryptoModule;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
-import dev.hearsay.bootstrap.wiring.MemoryTransportModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
@@ -31,6 +30,9 @@ import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.config.ConfigBlocks;
@@ -90,11 +92,15 @@ final class CoursePeer implements AutoCloseable {
         new NodePlan(NodeSettings.defaults(), ADDRESS, Endpoint.NONE),
         new StartupPlan(List.of(), channels, DeliveryClientSettings.defaults(Leadership.NONE)),
         runtime,
-        List.of(
-            new BcCryptoModule(this::crypto),
-            new MemoryTransportModule(
-                new MemoryNetwork(Delivery.immediate()), peer.name(), List.of(ADDRESS)),
-            LedgerModule.none()));
+        List.<Module>of(this::bindAdapters, LedgerModule.none()));
+  }
+
+  private void bindAdapters(Binder binder) {
+    Comm links = new MemoryNetwork(Delivery.immediate()).join(peer.name(), ADDRESS);
+    binder
+        .bind(TransportAdapter.class)
+        .toInstance(TransportAdapter.withoutTls(links, ADDRESS::port));
+    binder.bind(CryptoAdapter.class).toInstance(crypto().adapter());
   }
 
   /** Returns a channel's next block, signed by its orderer. Numbering starts at 1. */

@@ -7,8 +7,6 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
-import dev.hearsay.bootstrap.gossip.CryptoPortsModule;
-import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
@@ -65,9 +63,7 @@ public final class LocalWiring implements NodeWiring {
     List<Module> adapters =
         List.of(
             cryptoOf(slot),
-            new CryptoPortsModule(),
             links.moduleFor(slot),
-            new TransportPortsModule(),
             blockLog == null ? LedgerModule.none() : LedgerModule.inFile(blockLog, slot.name()),
             new ListenerModule(listeners));
     NodePlan node = new NodePlan(settings, slot.internalEndpoint(), slot.externalEndpoint());

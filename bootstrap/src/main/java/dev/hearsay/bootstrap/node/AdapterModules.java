@@ -17,9 +17,7 @@ import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
 import dev.hearsay.bootstrap.gossip.BouncyCastleModule;
-import dev.hearsay.bootstrap.gossip.CryptoPortsModule;
 import dev.hearsay.bootstrap.gossip.GrpcModule;
-import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
 import dev.hearsay.bootstrap.plugin.BlockStrategies;
@@ -146,9 +144,7 @@ final class AdapterModules {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(new ListenerModule(metrics.get()));
     modules.add(crypto.create().apply(owner));
-    modules.add(new CryptoPortsModule());
     modules.add(transport(settings.listen().host(), port, owner));
-    modules.add(new TransportPortsModule());
     return modules;
   }
 

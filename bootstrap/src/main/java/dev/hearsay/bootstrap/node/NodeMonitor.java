@@ -21,10 +21,11 @@ import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.gossip.PrometheusModule;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.log.LogbackLevels;
-import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.bootstrap.wiring.LogModule;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.http.admin.AdminServer;
 import dev.hearsay.http.admin.MapRoutes;
 import dev.hearsay.http.admin.NodeRoutes;
@@ -96,9 +97,9 @@ final class NodeMonitor implements AutoCloseable {
   }
 
   /** Observes a node that is about to start, until the result is closed. */
-  AutoCloseable observe(AssembledNode node) {
-    observer.starts(node.self(), node.crypto()::nameOf);
-    signing.watch(message -> GuardedCrypto.signWith(node.crypto(), message));
+  AutoCloseable observe(SelfDescription self, MessageCryptoService crypto) {
+    observer.starts(self, crypto::nameOf);
+    signing.watch(message -> GuardedCrypto.signWith(crypto, message));
     return observer::stopped;
   }
 

@@ -13,6 +13,7 @@ import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.operate.AdministerChannels;
 import dev.hearsay.application.operate.ChannelStatuses;
 import dev.hearsay.application.operate.NodeFactory;
@@ -31,7 +32,6 @@ import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
@@ -230,25 +230,25 @@ public final class NodeProcess implements NodeLauncher.Launched {
   /** A node whose adapters Guice has created. */
   private final class WiredNode implements NodeFactory.Prepared {
     private final Injector injector;
-    private final AssembledNode assembled;
+    private final SelfDescription self;
     private final boolean isFirst;
 
     WiredNode(List<Module> modules, boolean isFirst) {
       Module node = hearsayModule(settings, channels, runtime, modules);
       this.injector = Assembly.injector(Modules.override(node).with(overrides));
-      this.assembled = injector.getInstance(AssembledNode.class);
+      this.self = injector.getInstance(SelfDescription.class);
       this.isFirst = isFirst;
     }
 
     @Override
     public SelfDescription self() {
-      return assembled.self();
+      return self;
     }
 
     @Override
     public FullNode serve(Closer own) {
       NodeMaker maker = adapters.nodeMaker(own, isFirst);
-      own.register(monitor.observe(assembled));
+      own.register(monitor.observe(self, injector.getInstance(NodePorts.class).crypto()));
       return own.register(injector.getInstance(NodeStartup.class).serve(maker));
     }
 

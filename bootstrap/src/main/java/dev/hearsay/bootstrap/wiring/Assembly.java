@@ -11,10 +11,8 @@ import com.google.inject.Provider;
 import com.google.inject.ProvisionException;
 import com.google.inject.Stage;
 import com.google.inject.spi.Message;
-import com.google.inject.util.Modules;
 import dev.hearsay.application.startup.NodeStartup;
 import java.util.Collection;
-import java.util.List;
 
 /**
  * Creates a node and its adapters from Guice modules. Implicit bindings are disabled, and so are
@@ -22,22 +20,6 @@ import java.util.List;
  */
 public final class Assembly {
   private Assembly() {}
-
-  /**
-   * Creates a node without starting it.
-   *
-   * @param modules a {@link NodeModule} and one module for each adapter
-   * @throws RuntimeException the exception thrown by the first adapter that could not be created
-   * @throws CreationException if a binding is missing or duplicated, which is a bug
-   */
-  public static AssembledNode assemble(List<? extends Module> modules) {
-    try {
-      return Guice.createInjector(Stage.PRODUCTION, Modules.combine(modules), Assembly::strict)
-          .getInstance(AssembledNode.class);
-    } catch (CreationException e) {
-      throw firstCause(e, e.getErrorMessages());
-    }
-  }
 
   /**
    * Creates a node from a {@link HearsayModule} but does not start the node. Get the {@link

@@ -11,19 +11,31 @@ import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
+import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.gossip.CryptoPortsModule;
 import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
+import dev.hearsay.bootstrap.gossip.TransportPortsModule;
+import dev.hearsay.bootstrap.gossip.WiringCheck;
+import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,12 +65,10 @@ public final class HearsayModule extends AbstractModule {
    * Creates the module for one node.
    *
    * @param runtime the threads that all nodes in the process share
-   * @param adapters one module each for crypto ({@link BcCryptoModule}), the transport ({@link
-   *     GrpcTransportModule}) and the ledger ({@link LedgerModule}). Optional modules add the
-   *     orderer client that a leader needs ({@link GrpcOrdererModule}), private data ({@link
-   *     PrivateDataModule}), and listeners ({@link MetricsModule}, {@link LogModule}, {@link
-   *     ListenerModule}). The {@linkplain dev.hearsay.bootstrap.wiring package} lists all modules
-   *     that applications install.
+   * @param adapters the modules that bind a {@link CryptoAdapter}, a {@link TransportAdapter} and
+   *     the ledger ({@link LedgerModule}). Optional modules add the orderer client that a leader
+   *     needs ({@link GrpcOrdererModule}), private data ({@link PrivateDataModule}), and listeners
+   *     ({@link LogModule}, {@link ListenerModule})
    */
   public HearsayModule(
       NodePlan plan, StartupPlan startup, NodeRuntime runtime, List<? extends Module> adapters) {
@@ -71,14 +81,22 @@ public final class HearsayModule extends AbstractModule {
   @Override
   protected void configure() {
     install(new LifecycleModule());
+    install(new TransportPortsModule());
+    install(new CryptoPortsModule());
     install(new NodePortsModule());
-    install(new AssembledNodeModule(plan, runtime));
+    bind(WiringCheck.class);
     bind(OffloadFactory.class).toInstance(LoopPorts.defaults(runtime).offload());
     install(new BlockFormatModule());
     adapters.forEach(this::install);
     Multibinder.newSetBinder(binder(), CommitListener.class);
     OptionalBinder.newOptionalBinder(binder(), OrdererClient.class);
     OptionalBinder.newOptionalBinder(binder(), PrivateDataModule.Handlers.class);
+  }
+
+  @Provides
+  SelfDescription self(NodePorts ports) {
+    return AdvertisedEndpoints.describe(
+        plan.internalEndpoint(), plan.externalEndpoint(), ports.crypto().self());
   }
 
   @Provides
@@ -90,14 +108,22 @@ public final class HearsayModule extends AbstractModule {
   @Provides
   @Singleton
   NodeStartup startup(
-      AssembledNode gossip,
+      NodePorts ports,
+      SelfDescription self,
+      Compressor compressor,
+      LoopPorts loop,
+      WiringCheck check,
       CommitPorts commit,
       Optional<Provider<OrdererClient>> orderers,
       Optional<PrivateDataModule.Handlers> privateData,
       Set<CommitListener> listeners) {
     return new NodeStartup(
         startup,
-        gossip::run,
+        maker -> {
+          check.report(ports, compressor, loop);
+          NodeMaker nodes = BuiltInMaker.withCompressor(maker, compressor);
+          return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loop);
+        },
         commit,
         node -> Assembly.provide(orderers.orElseThrow(HearsayModule::noOrdererClient)),
         (node, closer) -> {

@@ -57,7 +57,7 @@ class AdapterModulesTest extends NodeFixture {
   @Test
   void nodesWithDifferentCryptoExchangeBlocks() throws Exception {
     useEd25519Keys();
-    folder.with("hearsay.transport", "tls-socket").with("hearsay.transientStore", "memory");
+    folder.with("hearsay.transport", "tcp").with("hearsay.transientStore", "memory");
     Bytes block = folder.blockMaker(CHANNEL).next(100).serialized();
     folder.with("hearsay.crypto", "jdk-ed25519");
     try (NodeProcess first = start(genesis("mychannel"))) {
@@ -75,7 +75,7 @@ class AdapterModulesTest extends NodeFixture {
   @Test
   void cryptoThatIsConfiguredVerifiesTheBlockLog() throws IOException {
     useEd25519Keys();
-    folder.with("hearsay.transport", "tls-socket").with("hearsay.crypto", "jdk-ed25519");
+    folder.with("hearsay.transport", "tcp").with("hearsay.crypto", "jdk-ed25519");
     Bytes block = folder.blockMaker(CHANNEL).next(100).serialized();
     Path log = temporary.resolve("blocks.log");
     try (BlockLog blocks = BlockLog.open(log, 1)) {
@@ -91,7 +91,7 @@ class AdapterModulesTest extends NodeFixture {
   @CsvSource(
       delimiter = '|',
       value = {
-        "hearsay.transport | pigeon | grpc, tcp, tls-",
+        "hearsay.transport | pigeon | grpc, tcp, websocket",
         "hearsay.crypto | rot13 | bc, jdk-ed25519",
         "hearsay.metrics | carbon | is unknown",
         "hearsay.dissemination | rumor | prefix-tree, prefix-tree-whole, fabric-push, flood",
@@ -107,15 +107,11 @@ class AdapterModulesTest extends NodeFixture {
   void adapterThatCannotUseTheConfigurationIsReported() {
     folder.with("hearsay.crypto", "jdk-ed25519");
     assertThat(startupError()).contains("jdk-ed25519", "Ed25519 key");
-
-    folder.without("hearsay.crypto");
-    folder.with("hearsay.transport", "tls-socket").with("peer.tls.enabled", "false");
-    assertThat(startupError()).contains("tls-socket", "requires TLS");
   }
 
   @Test
   void transportOfAPluginIsClosedIfTheNodeCannotBeWired() {
-    folder.with("hearsay.transport", "tls-socket");
+    folder.with("hearsay.transport", "tcp");
     CompletableFuture<Comm> created = new CompletableFuture<>();
     Module wrapper =
         binder -> {

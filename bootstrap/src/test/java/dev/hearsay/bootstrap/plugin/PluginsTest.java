@@ -10,6 +10,7 @@ import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
 import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.domain.provider.NamedProvider;
 import dev.hearsay.domain.provider.TransportProvider;
@@ -117,7 +118,7 @@ class PluginsTest {
   @Test
   void examplesThatComeWithTheProgramAreFoundWithoutAnyJar() {
     assertThat(choice(plugins(""), TransportProvider.class, "grpc").names())
-        .containsExactly("grpc", "tcp", "tls-socket", "websocket");
+        .containsExactly("grpc", "tcp", "websocket");
   }
 
   @Test
@@ -131,11 +132,11 @@ class PluginsTest {
 
   @Test
   void adapterOfTheProgramWinsOverAPluginWithItsName() {
-    AdapterCatalog<TransportProvider, String> choice =
-        choice(plugins(""), TransportProvider.class, "tls-socket");
+    AdapterCatalog<CryptoProvider, String> choice =
+        choice(plugins(""), CryptoProvider.class, "jdk-ed25519");
 
-    assertThat(choice.names()).containsExactly("tls-socket", "tcp", "websocket");
-    assertThat(choice.find("key", "TLS_SOCKET").create()).isEqualTo("built in");
+    assertThat(choice.names()).containsExactly("jdk-ed25519", "ml-dsa-65", "sm2");
+    assertThat(choice.find("key", "JDK_ED25519").create()).isEqualTo("built in");
   }
 
   @Test
@@ -247,7 +248,7 @@ class PluginsTest {
     Plugins plugins = plugins("");
 
     assertFails(
-        "hearsay.transport: 'pigeon' is unknown; use grpc, tcp, tls-socket, websocket, or put",
+        "hearsay.transport: 'pigeon' is unknown; use grpc, tcp, websocket, or put",
         () -> choice(plugins, TransportProvider.class, "grpc").find("hearsay.transport", "pigeon"));
     assertFails(
         temporary.resolve("plugins") + ", or list it in HEARSAY_CLASSPATH",

@@ -15,31 +15,26 @@ import com.google.inject.CreationException;
 import com.google.inject.Module;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import com.google.inject.multibindings.Multibinder;
 import com.google.inject.util.Modules;
-import dev.hearsay.application.loop.SecureRandomness;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.ChannelConfigurations;
-import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.ForwardingCryptoService;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.Randomness;
-import dev.hearsay.domain.port.SecurityAdvisor;
-import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.CryptoAdapter;
-import dev.hearsay.fixtures.LogCapture;
-import dev.hearsay.ledger.FabricPrivateDataFormat;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
@@ -59,19 +54,35 @@ class AssemblyTest {
 
   private final NodeRuntime runtime = new NodeRuntime();
   private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
-  private final Module node =
-      new NodeModule(new NodePlan(NodeSettings.defaults(), HERE, Endpoint.NONE), runtime);
-  private final Module links = new MemoryTransportModule(network, "node", List.of(HERE));
+  private final Module links = links("node");
 
   @AfterEach
   void closeRuntime() {
     runtime.close();
   }
 
+  private Module links(String name) {
+    return binder ->
+        binder
+            .bind(TransportAdapter.class)
+            .toProvider(() -> TransportAdapter.withoutTls(network.join(name, HERE), HERE::port));
+  }
+
+  private NodeStartup assemble(List<Module> adapters) {
+    StartupPlan noChannels =
+        new StartupPlan(
+            List.of(),
+            new ChannelManager(List.of()),
+            DeliveryClientSettings.defaults(Leadership.NONE));
+    NodePlan plan = new NodePlan(NodeSettings.defaults(), HERE, Endpoint.NONE);
+    Module node = new HearsayModule(plan, noChannels, runtime, adapters);
+    return Assembly.injector(Modules.combine(node, LedgerModule.none()))
+        .getInstance(NodeStartup.class);
+  }
+
   @Test
   void createsANodeWithAnyCryptoAndTransport() {
-    try (GossipService service =
-        Assembly.assemble(List.of(node, new CodecModule(), links, new Keyless())).start()) {
+    try (GossipService service = assemble(List.of(links, new Keyless())).start().service()) {
       assertThat(service.view().self().internalEndpoint()).isEqualTo(HERE);
       assertThat(service.selfMembershipInfo().internalEndpoint().isNone()).isTrue();
     }
@@ -83,14 +94,12 @@ class AssemblyTest {
     List<GossipEvent> second = new CopyOnWriteArrayList<>();
     List<Module> modules =
         List.of(
-            node,
-            new CodecModule(),
             links,
             new Keyless(),
             new ListenerModule(List.of(first::add, second::add)),
             new LogModule("hearsay.test"));
 
-    try (GossipService service = Assembly.assemble(modules).start()) {
+    try (GossipService service = assemble(modules).start().service()) {
       service.connect(new Seed.Bootstrap(Endpoint.parse("there:2"))).toCompletableFuture().join();
     }
 
@@ -126,8 +135,10 @@ class AssemblyTest {
         };
     return loggersOfStartup(
         List.of(),
-        Modules.override(keyless)
-            .with(binder -> binder.bind(MessageCryptoService.class).toInstance(named)));
+        binder ->
+            binder
+                .bind(CryptoAdapter.class)
+                .toInstance(new CryptoAdapter(named, keyless.crypto, keyless.crypto)));
   }
 
   private List<String> loggersOfStartup(List<Module> more) {
@@ -137,14 +148,14 @@ class AssemblyTest {
   /** Starts a node without an external endpoint, which the node logs. */
   private List<String> loggersOfStartup(List<Module> more, Module crypto) {
     List<Module> modules = new ArrayList<>(more);
-    modules.addAll(List.of(node, new CodecModule(), links, crypto));
+    modules.addAll(List.of(links, crypto));
     Logger logger = (Logger) LoggerFactory.getLogger("hearsay");
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
     Level before = logger.getLevel();
     logger.setLevel(Level.INFO);
-    try (GossipService service = Assembly.assemble(modules).start()) {
+    try (GossipService service = assemble(modules).start().service()) {
       service.updateMetadata(Bytes.EMPTY).toCompletableFuture().join();
     } finally {
       logger.detachAppender(lines);
@@ -156,107 +167,31 @@ class AssemblyTest {
         .toList();
   }
 
-  /** Starts and closes a node with additional modules, and returns its warnings. */
-  private List<String> warningsWith(Module... more) {
-    Module all =
-        Modules.combine(node, new CodecModule(), links, new Keyless(), Modules.combine(more));
-    try (LogCapture log = new LogCapture("hearsay.node")) {
-      Assembly.assemble(List.of(all)).start().close();
-      return log.lines().stream().filter(line -> line.startsWith("WARN")).toList();
-    }
-  }
-
-  @Test
-  void applicationMayBindPortsThatOnlyACompleteNodeGetsFromGuiceButIsWarned() {
-    List<GossipEvent> ofApplication = new CopyOnWriteArrayList<>();
-    Module application =
-        binder -> {
-          binder.bind(GossipMetrics.class).toInstance(ofApplication::add);
-          binder.bind(Randomness.class).toInstance(new SecureRandomness());
-          binder.bind(PrivateDataFormat.class).toInstance(new FabricPrivateDataFormat());
-        };
-
-    assertThat(warningsWith(application))
-        .filteredOn(line -> line.contains("binding"))
-        .singleElement(STRING)
-        .contains("binding of GossipMetrics;", "ListenerModule");
-    assertThat(ofApplication).isEmpty();
-  }
-
-  @Test
-  void bindingOfACryptoAdapterDoesNotConflictWithAFacadeButIsReported() {
-    Module facade = new CryptoAdapterModule(CryptoAdapter.of(new Keyless().crypto));
-    Module application =
-        new AbstractModule() {
-          @Provides
-          CryptoAdapter adapter(AssembledNode assembled) {
-            return assembled.cryptoAdapter();
-          }
-        };
-
-    try (LogCapture log = new LogCapture("hearsay.node")) {
-      Assembly.assemble(List.of(node, new CodecModule(), links, facade, application))
-          .start()
-          .close();
-
-      assertThat(log.lines())
-          .filteredOn(line -> line.contains("binding"))
-          .singleElement(STRING)
-          .contains("binding of CryptoAdapter;", "CryptoAdapterModule");
-    }
-  }
-
-  @Test
-  void boundListenerThatIsAlsoInTheSetReceivesEachEventOnceWithoutAWarning() {
-    List<GossipEvent> bound = new CopyOnWriteArrayList<>();
-    List<GossipEvent> added = new CopyOnWriteArrayList<>();
-    Module application =
-        binder -> {
-          binder.bind(GossipMetrics.class).toInstance(bound::add);
-          Multibinder.newSetBinder(binder, GossipMetrics.class)
-              .addBinding()
-              .to(GossipMetrics.class);
-        };
-
-    assertThat(warningsWith(application, new ListenerModule(List.of(added::add))))
-        .noneMatch(line -> line.contains("binding"));
-    assertThat(bound).isNotEmpty().isEqualTo(added);
-  }
-
   @Test
   void missingTransportIsRejected() {
     assertThatExceptionOfType(CreationException.class)
-        .isThrownBy(() -> Assembly.assemble(List.of(node, new CodecModule(), new Keyless())))
-        .withMessageContaining(Comm.class.getName());
+        .isThrownBy(() -> assemble(List.of(new Keyless())))
+        .withMessageContaining(TransportAdapter.class.getName());
   }
 
   @Test
   void secondTransportIsRejected() {
     assertThatExceptionOfType(CreationException.class)
-        .isThrownBy(() ->
-            Assembly.assemble(List.of(node, new CodecModule(), links, new Keyless(), new Broken())))
-        .withMessageContaining(Comm.class.getName());
+        .isThrownBy(() -> assemble(List.of(links, new Keyless(), new Broken())))
+        .withMessageContaining(TransportAdapter.class.getName());
   }
 
   @Test
   void exceptionOfAnAdapterIsThrownUnchanged() {
     assertThatExceptionOfType(CommException.class)
-        .isThrownBy(
-            () -> Assembly.assemble(List.of(node, new CodecModule(), new Broken(), new Keyless())))
+        .isThrownBy(() -> assemble(List.of(new Broken(), new Keyless())))
         .withMessage("no wire");
   }
 
   @Test
   void nodeThatCannotServeClosesItsTransport() {
-    try (GossipService service =
-        Assembly.assemble(List.of(node, new CodecModule(), links, new Keyless())).start()) {
-      AssembledNode second =
-          Assembly.assemble(
-              List.of(
-                  node,
-                  new CodecModule(),
-                  new MemoryTransportModule(network, "other", List.of(HERE)),
-                  new Keyless()));
+    try (GossipService service = assemble(List.of(links, new Keyless())).start().service()) {
+      NodeStartup second = assemble(List.of(links("other"), new Keyless()));
 
       assertThatExceptionOfType(CommException.class).isThrownBy(second::start);
       assertThat(service.view().stopped()).isFalse();
@@ -278,9 +213,7 @@ class AssemblyTest {
 
     @Override
     protected void configure() {
-      bind(MessageCryptoService.class).toInstance(crypto);
-      bind(SecurityAdvisor.class).toInstance(crypto);
-      bind(ChannelConfigurations.class).toInstance(crypto);
+      bind(CryptoAdapter.class).toInstance(CryptoAdapter.of(crypto));
     }
   }
 
@@ -288,14 +221,8 @@ class AssemblyTest {
   private static final class Broken extends AbstractModule {
     @Provides
     @Singleton
-    Comm comm() {
+    TransportAdapter transport() {
       throw new CommException("no wire", new IllegalStateException());
-    }
-
-    @Provides
-    @Singleton
-    TlsTrust tls() {
-      return certificates -> {};
     }
   }
 }

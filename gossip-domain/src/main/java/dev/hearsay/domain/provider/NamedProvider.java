@@ -9,7 +9,7 @@ public interface NamedProvider {
 
   /**
    * Returns the name that selects this plugin in the configuration and in command-line options,
-   * such as {@code tls-socket}. Names are case-insensitive. Hearsay's built-in names are reserved.
+   * such as {@code jdk-ed25519}. Names are case-insensitive. Hearsay's built-in names are reserved.
    */
   String name();
 }

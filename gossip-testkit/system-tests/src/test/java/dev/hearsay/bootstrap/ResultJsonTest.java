@@ -6,36 +6,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import com.google.inject.AbstractModule;
+import dev.hearsay.application.node.GossipNode;
+import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.recording.Recorder;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.bootstrap.compatibility.Promises;
-import dev.hearsay.bootstrap.wiring.AssembledNode;
-import dev.hearsay.bootstrap.wiring.Assembly;
-import dev.hearsay.bootstrap.wiring.CodecModule;
-import dev.hearsay.bootstrap.wiring.ListenerModule;
-import dev.hearsay.bootstrap.wiring.MemoryTransportModule;
-import dev.hearsay.bootstrap.wiring.NodeModule;
-import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,15 +125,15 @@ class ResultJsonTest {
         Recorder recorder = Recorder.to(file);
         GossipService node =
             node(
-                    "here:1",
-                    runtime,
-                    event -> {
-                      if (event instanceof GossipEvent.MemberAlive) {
-                        acquainted.countDown();
-                      }
-                    })
-                .start(recorder);
-        GossipService other = node("there:2", runtime, event -> {}).start();
+                "here:1",
+                runtime,
+                event -> {
+                  if (event instanceof GossipEvent.MemberAlive) {
+                    acquainted.countDown();
+                  }
+                },
+                recorder);
+        GossipService other = node("there:2", runtime, event -> {}, GossipNode::new);
         Subscription<IncomingMessage> heartbeats =
             other.acceptPassThrough(
                 MessageFilter.<IncomingMessage>everything().saying(Content.AliveMessage.class))) {
@@ -148,25 +144,22 @@ class ResultJsonTest {
     return file;
   }
 
-  private AssembledNode node(String address, NodeRuntime runtime, GossipMetrics listener) {
+  private GossipService node(
+      String address, NodeRuntime runtime, GossipMetrics listener, NodeMaker maker) {
     Endpoint endpoint = Endpoint.parse(address);
     KeylessCrypto crypto =
         new KeylessCrypto(
             authority, authority.newIdentity(new OrgId("Org1MSP"), address, Instant.MAX), Set.of());
-    return Assembly.assemble(
-        List.of(
-            new NodeModule(
-                new NodePlan(NodeSettings.defaults().faster(10), endpoint, Endpoint.NONE), runtime),
-            new CodecModule(),
-            new MemoryTransportModule(network, address, List.of(endpoint)),
-            new ListenerModule(List.of(listener)),
-            new AbstractModule() {
-              @Override
-              protected void configure() {
-                bind(MessageCryptoService.class).toInstance(crypto);
-                bind(SecurityAdvisor.class).toInstance(crypto);
-                bind(ChannelConfigurations.class).toInstance(crypto);
-              }
-            }));
+    NodePorts ports =
+        new NodePorts(
+            network.join(address, endpoint),
+            new ProtobufCodec(),
+            crypto,
+            crypto,
+            crypto,
+            certificates -> {},
+            listener);
+    SelfDescription self = new SelfDescription(Endpoint.NONE, endpoint, Bytes.EMPTY, crypto.self());
+    return RunningNode.start(NodeSettings.defaults().faster(10), self, ports, runtime, maker);
   }
 }

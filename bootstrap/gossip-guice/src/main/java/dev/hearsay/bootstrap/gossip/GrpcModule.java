@@ -19,6 +19,7 @@ public final class GrpcModule extends AbstractModule {
   }
 
   @Provides
+  @LazySingleton
   TransportAdapter adapter(GrpcComm grpc) {
     return TransportAdapter.of(grpc, grpc::portOrBind);
   }

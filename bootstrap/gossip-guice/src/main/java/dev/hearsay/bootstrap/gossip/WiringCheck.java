@@ -77,17 +77,15 @@ public final class WiringCheck {
             className(loop.randomness()),
             className(loop.timers()),
             className(loop.offload()));
-    warnIfUnused(NEVER_TAKEN);
+    warnOfUnusedBindings();
   }
 
   /**
-   * Warns if one of these types is bound without a qualifier, and no explicit binding depends on
-   * it. Just-in-time bindings are ignored, because they depend on the stage and on earlier
-   * requests.
-   *
-   * @param advice what to do instead of binding each type
+   * Warns if one of {@link #NEVER_TAKEN} is bound without a qualifier, and no explicit binding
+   * depends on it. Just-in-time bindings are ignored, because they depend on the stage and on
+   * earlier requests.
    */
-  public void warnIfUnused(Map<Class<?>, String> advice) {
+  private void warnOfUnusedBindings() {
     Map<Key<?>, Binding<?>> bindings = injector.getBindings();
     Set<Key<?>> used =
         bindings.values().stream()
@@ -97,12 +95,12 @@ public final class WiringCheck {
             .collect(Collectors.toSet());
     for (Key<?> key : bindings.keySet()) {
       Class<?> type = key.getTypeLiteral().getRawType();
-      if (advice.containsKey(type) && key.getAnnotationType() == null && !used.contains(key)) {
+      if (NEVER_TAKEN.containsKey(type) && key.getAnnotationType() == null && !used.contains(key)) {
         LOG.warn(
             "the node does not use the binding of {}; {}, or add a qualifier such as @Named if only"
                 + " the application uses the binding",
             type.getSimpleName(),
-            advice.get(type));
+            NEVER_TAKEN.get(type));
       }
     }
   }

@@ -19,9 +19,7 @@ import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.plugin.PluginJar;
-import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
-import dev.hearsay.bootstrap.wiring.MemoryTransportModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -32,6 +30,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.ChildProcess;
@@ -301,11 +301,14 @@ class JavadocExamplesTest {
             List.of(new OrdererOverride(Endpoint.of("orderer0.orderer", 7050), orderer, List.of())),
             true);
     Endpoint endpoint = Endpoint.of("peer0", 7051);
+    Comm comm = new MemoryNetwork(Delivery.immediate()).join("peer0", endpoint);
     List<Module> adapters =
         List.of(
-            new CryptoAdapterModule(network.crypto()),
-            new MemoryTransportModule(
-                new MemoryNetwork(Delivery.immediate()), "peer0", List.of(endpoint)),
+            binder -> binder.bind(CryptoAdapter.class).toInstance(network.crypto()),
+            binder ->
+                binder
+                    .bind(TransportAdapter.class)
+                    .toInstance(TransportAdapter.withoutTls(comm, endpoint::port)),
             LedgerModule.none());
     var plan = new NodePlan(NodeSettings.defaults(), endpoint, Endpoint.NONE);
 

@@ -11,8 +11,8 @@ import dev.hearsay.bootstrap.lab.BcCryptoSource;
 import dev.hearsay.bootstrap.lab.LinkSource;
 import dev.hearsay.bootstrap.lab.LocalWiring;
 import dev.hearsay.bootstrap.plugin.PluginContext;
-import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.testkit.lab.TestTimers;
@@ -148,7 +148,7 @@ class BehindAProxyTest {
       Path tls = slot.member().tlsFolder();
       Path certificate = tls.resolve("server.crt");
       Path key = tls.resolve("server.key");
-      return new TransportAdapterModule(
+      TransportAdapter adapter =
           transport.create(
               new PluginContext(
                   slot.org(),
@@ -160,7 +160,8 @@ class BehindAProxyTest {
                       certificate, key, certificate, key, List.of(tls.resolve("ca.crt"))),
                   100 << 20,
                   directory,
-                  0)));
+                  0));
+      return binder -> binder.bind(TransportAdapter.class).toInstance(adapter);
     }
 
     @Override

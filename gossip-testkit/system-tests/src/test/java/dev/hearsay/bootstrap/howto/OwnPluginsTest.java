@@ -72,7 +72,7 @@ class OwnPluginsTest {
         .contains("\"transport\":\"unix\"")
         .contains("\"deliveries\":2");
     assertThat(run(jar, "demo --transport pigeon"))
-        .contains("'pigeon' is unknown; use grpc, memory, tcp, tls-socket, unix, websocket, or put")
+        .contains("'pigeon' is unknown; use grpc, memory, tcp, unix, websocket, or put")
         .hasLineCount(1);
   }
 

@@ -4,26 +4,23 @@ package dev.hearsay.bootstrap.it;
 
 import static org.awaitility.Awaitility.await;
 
+import com.google.inject.Guice;
+import com.google.inject.Module;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.wiring.Assembly;
-import dev.hearsay.bootstrap.wiring.BcCryptoModule;
-import dev.hearsay.bootstrap.wiring.CodecModule;
-import dev.hearsay.bootstrap.wiring.GrpcTransportModule;
-import dev.hearsay.bootstrap.wiring.ListenerModule;
-import dev.hearsay.bootstrap.wiring.NodeModule;
-import dev.hearsay.bootstrap.wiring.NodePlan;
+import dev.hearsay.bootstrap.gossip.ServiceModule;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.LinkOpened;
 import dev.hearsay.domain.event.GossipEvent.Rejected;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
@@ -50,7 +47,6 @@ final class NodeUnderTest implements AutoCloseable {
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
   private final RecordingMetrics events = new RecordingMetrics();
-  private final NodeRuntime runtime = new NodeRuntime();
   private final GrpcTransports transports = new GrpcTransports();
   private final Path serverRoot;
   private final int port;
@@ -65,18 +61,22 @@ final class NodeUnderTest implements AutoCloseable {
         GrpcSettings.defaults(
                 new Listen.OwnServer("127.0.0.1", port), MutualTls.of(keys, List.of(serverRoot)))
             .withLimits(limits());
-    NodePlan plan =
-        new NodePlan(settings(), Endpoint.of("localhost", port), Endpoint.of("127.0.0.1", port));
+
     CryptoSettings crypto = CryptoSettings.of(peers.node().mspFolder(), "Org1MSP");
-    service =
-        Assembly.assemble(
-                List.of(
-                    new NodeModule(plan, runtime),
-                    new CodecModule(),
-                    new BcCryptoModule(() -> BcCrypto.open(crypto, provider, Instant.now())),
-                    new GrpcTransportModule(grpc, transports),
-                    new ListenerModule(List.of(events))))
-            .start();
+    Module node =
+        new ServiceModule("localhost:" + port)
+            .externalEndpoint("127.0.0.1:" + port)
+            .settings(settings())
+            .metrics(events);
+    GrpcComm comm = new GrpcComm(grpc, transports);
+    Module adapters =
+        binder -> {
+          binder.bind(TransportAdapter.class).toInstance(TransportAdapter.of(comm, comm::port));
+          binder
+              .bind(CryptoAdapter.class)
+              .toInstance(BcCrypto.open(crypto, provider, Instant.now()).adapter());
+        };
+    service = Guice.createInjector(node, adapters).getInstance(GossipService.class);
   }
 
   /** Settings with which the node sends little and closes no connection to a silent peer. */
@@ -160,6 +160,5 @@ final class NodeUnderTest implements AutoCloseable {
   public void close() {
     service.close();
     transports.close();
-    runtime.close();
   }
 }

@@ -132,7 +132,7 @@ class NodeRenewalTest extends NodeFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"grpc", "tls-socket"})
+  @ValueSource(strings = {"grpc", "tcp"})
   void portThatTheSystemHasChosenStaysTheSame(String transport) throws Exception {
     folder.with("hearsay.transport", transport).with("peer.listenAddress", "127.0.0.1:0");
     try (NodeProcess node = start()) {
@@ -162,7 +162,7 @@ class NodeRenewalTest extends NodeFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"grpc", "tls-socket"})
+  @ValueSource(strings = {"grpc", "tcp"})
   void nodeKeepsRunningBetweenTheFilesOfEachPair(String transport) throws Exception {
     folder.with("hearsay.transport", transport);
     Path msp = folder.peer(0).mspFolder();

@@ -19,6 +19,7 @@ import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.operate.PeerAdministration;
@@ -35,6 +36,8 @@ import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.Repository;
+import dev.hearsay.bootstrap.gossip.GrpcModule;
+import dev.hearsay.bootstrap.gossip.PrometheusModule;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
@@ -65,6 +68,7 @@ import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.port.TransientStore;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.GrpcOrdererSettings;
@@ -73,7 +77,6 @@ import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.ledger.ChannelFile;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.MemoryOrderers;
@@ -316,8 +319,11 @@ class OverrideTest {
     Comm memory = new MemoryNetwork(Delivery.immediate()).join("node");
     Injector parent =
         Guice.createInjector(
-            new BcCryptoModule(() -> crypto),
-            new TransportAdapterModule(TransportAdapter.withoutTls(memory, () -> 1)));
+            binder -> binder.bind(CryptoAdapter.class).toInstance(crypto.adapter()),
+            binder ->
+                binder
+                    .bind(TransportAdapter.class)
+                    .toInstance(TransportAdapter.withoutTls(memory, () -> 1)));
 
     Injector child =
         parent.createChildInjector(node(Leadership.NONE, List.of(LedgerModule.none())));
@@ -374,7 +380,8 @@ class OverrideTest {
                 .toProvider(() -> {
                   throw unusable;
                 });
-    Module keysInAnHsm = new BcCryptoModule(() -> fail("the keys were opened"));
+    Module keysInAnHsm =
+        binder -> binder.bind(CryptoAdapter.class).toProvider(() -> fail("the keys were opened"));
 
     assertThatThrownBy(() ->
             Assembly.injector(Modules.override(node(Leadership.NONE)).with(transport, keysInAnHsm)))
@@ -387,13 +394,19 @@ class OverrideTest {
     return node(
         leadership,
         List.of(
-            new BcCryptoModule(() -> crypto),
-            new GrpcTransportModule(
-                GrpcSettings.defaults(new Listen.OwnServer("127.0.0.1", 0), security), transports),
+            binder -> {
+              binder.bind(CryptoAdapter.class).toInstance(crypto.adapter());
+              binder.install(new GrpcModule());
+              binder
+                  .bind(GrpcSettings.class)
+                  .toInstance(
+                      GrpcSettings.defaults(new Listen.OwnServer("127.0.0.1", 0), security));
+              binder.bind(GrpcTransports.class).toInstance(transports);
+            },
             new GrpcOrdererModule(GrpcOrdererSettings.defaults(security), transports),
             LedgerModule.inDirectory(ledgers),
             new PrivateDataModule(() -> new InMemoryTransientStore(1 << 20), 1000),
-            new MetricsModule(new PrometheusGossipMetrics())));
+            new PrometheusModule()));
   }
 
   private Module node(Leadership leadership, List<Module> adapters) {
@@ -415,8 +428,12 @@ class OverrideTest {
   private void fetchFirstBlock(PeerAddress source) {
     crypto = keysOf(1);
     GossipService peer =
-        closer.register(
-            Assembly.injector(node(Leadership.NONE)).getInstance(AssembledNode.class).start());
+        closer
+            .register(
+                Assembly.injector(node(Leadership.NONE))
+                    .getInstance(NodeStartup.class)
+                    .serve(GossipNode::new))
+            .service();
     assertThat(peer.fetchBlocks(CHANNEL, source, new Content.RemoteStateRequest(1, 1)))
         .succeedsWithin(TIMEOUT);
   }

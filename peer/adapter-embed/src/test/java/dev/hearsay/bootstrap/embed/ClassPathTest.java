@@ -26,7 +26,7 @@ class ClassPathTest {
         "picocli.CommandLine",
         "ch.qos.logback.classic.Logger",
         "dev.hearsay.testkit.simulation.Simulation",
-        "dev.hearsay.testkit.examples.tls.TlsComm",
+        "dev.hearsay.testkit.examples.ed25519.Ed25519Crypto",
         "dev.hearsay.fixtures.SampleNetwork"
       })
   void embeddersDoNotGet(String type) throws IOException {

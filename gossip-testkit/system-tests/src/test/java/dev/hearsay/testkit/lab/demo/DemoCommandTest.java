@@ -30,7 +30,7 @@ class DemoCommandTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"memory, bc", "grpc, bc", "tls-socket, jdk-ed25519"})
+  @CsvSource({"memory, bc", "grpc, bc", "tcp, jdk-ed25519"})
   void formsANetworkAndWritesTheResult(String transport, String crypto) throws IOException {
     Path json = folder.resolve("result.json");
 

@@ -90,7 +90,7 @@ class DemoOptionsTest {
             "1m30s",
             "--fast",
             "--transport",
-            "tls-socket",
+            "tcp",
             "--crypto=jdk-ed25519",
             "--strategy=fabric-push",
             "--measure-idle=30s",
@@ -105,7 +105,7 @@ class DemoOptionsTest {
     assertThat(options.workload()).isEqualTo(new Workload(7, 100_000, 2.5));
     assertThat(options.duration()).isEqualTo(Duration.ofSeconds(90));
     assertThat(options.fast).isTrue();
-    assertThat(options.network.transport()).isEqualTo("tls-socket");
+    assertThat(options.network.transport()).isEqualTo("tcp");
     assertThat(options.network.crypto()).isEqualTo("jdk-ed25519");
     assertThat(options.network.strategy().name()).isEqualTo("fabric-push");
     assertThat(options.measureIdle).isEqualTo(Duration.ofSeconds(30));
@@ -135,7 +135,7 @@ class DemoOptionsTest {
     String help = new CommandLine(new Probe(), new CommandFactory(new Lab())).getUsageMessage();
 
     assertThat(help.replaceAll("\\s+", " "))
-        .contains("one of grpc, memory, tcp, tls-socket, websocket (default: grpc)")
+        .contains("one of grpc, memory, tcp, websocket (default: grpc)")
         .contains("jdk-ed25519")
         .contains("(default: bc)")
         .doesNotContain("GRPC");

@@ -21,7 +21,7 @@ class NetworkFormationTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @ParameterizedTest
-  @ValueSource(strings = {"grpc", "memory", "tls-socket"})
+  @ValueSource(strings = {"grpc", "memory", "tcp"})
   void allNodesFindEachOther(String transport) {
     try (LocalNetwork network = network(transport)) {
       network.start();
@@ -34,7 +34,7 @@ class NetworkFormationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"grpc", "memory", "tls-socket"})
+  @ValueSource(strings = {"grpc", "memory", "tcp"})
   void stoppedNodeIsDeadForAllUntilItRestarts(String transport) {
     try (LocalNetwork network = network(transport)) {
       network.start();
@@ -50,7 +50,7 @@ class NetworkFormationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"grpc", "memory", "tls-socket"})
+  @ValueSource(strings = {"grpc", "memory", "tcp"})
   void bootstrapPeerRejoinsThroughAnotherNode(String transport) {
     try (LocalNetwork network = network(transport)) {
       network.start();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.testkit.examples.tls;
+package dev.hearsay.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract over TLS 1.2. The tests of the providers use TLS 1.3. */
 @Tag("slow")
-class TlsCommTest extends CommContract {
+class Tls12CommTest extends CommContract {
 
   private static final String HOST = "127.0.0.1";
   private static final int MAX_MESSAGE_BYTES = 9 * 1024 * 1024;
@@ -29,18 +29,18 @@ class TlsCommTest extends CommContract {
 
   private final TlsAuthority authority;
 
-  TlsCommTest(@TempDir Path directory) {
+  Tls12CommTest(@TempDir Path directory) {
     authority = new TlsAuthority(directory, "ca");
   }
 
   @Override
   protected CommStation newStation(String name) {
-    return station(0, files(), TlsSettings.TLS_1_2);
+    return station(0, files(), "TLSv1.2");
   }
 
   @Override
   protected CommStation rivalOf(CommStation running) {
-    return station(running.endpoint().port(), files(), TlsSettings.TLS_1_2);
+    return station(running.endpoint().port(), files(), "TLSv1.2");
   }
 
   @Override
@@ -55,8 +55,8 @@ class TlsCommTest extends CommContract {
 
   @Test
   void nodesWithoutACommonTlsVersionGetNoLink() {
-    CommStation older = station(0, files(), TlsSettings.TLS_1_2).start();
-    CommStation newer = station(0, files(), TlsSettings.TLS_1_3).start();
+    CommStation older = station(0, files(), "TLSv1.2").start();
+    CommStation newer = station(0, files(), "TLSv1.3").start();
 
     older.comm().dial(LinkId.outbound(1), newer.endpoint());
 
@@ -67,37 +67,46 @@ class TlsCommTest extends CommContract {
 
   @Test
   void errorIdentifiesTheUnusableFile() {
-    TlsFiles valid = files();
+    TlsCredentials valid = files();
     Path missing = valid.key().resolveSibling("missing.key");
     Path otherKey = files().key();
 
-    assertFails(new TlsFiles(valid.certificate(), missing, valid.roots()), missing);
-    assertFails(new TlsFiles(missing, valid.key(), valid.roots()), missing);
-    assertFails(new TlsFiles(valid.certificate(), valid.key(), List.of(missing)), missing);
-    assertFails(new TlsFiles(valid.key(), valid.key(), valid.roots()), valid.key());
-    assertFails(new TlsFiles(valid.certificate(), valid.key(), List.of(otherKey)), otherKey);
-    assertFails(new TlsFiles(valid.certificate(), otherKey, valid.roots()), otherKey);
+    assertFails(credentials(valid.certificate(), missing, valid.roots()), missing);
+    assertFails(credentials(missing, valid.key(), valid.roots()), missing);
+    assertFails(credentials(valid.certificate(), valid.key(), List.of(missing)), missing);
+    assertFails(credentials(valid.key(), valid.key(), valid.roots()), valid.key());
+    assertFails(credentials(valid.certificate(), valid.key(), List.of(otherKey)), otherKey);
+    assertFails(credentials(valid.certificate(), otherKey, valid.roots()), otherKey);
   }
 
-  private static void assertFails(TlsFiles files, Path culprit) {
-    assertThatThrownBy(() -> station(0, files, TlsSettings.TLS_1_2))
+  private static void assertFails(TlsCredentials files, Path culprit) {
+    assertThatThrownBy(() -> station(0, files, "TLSv1.2"))
         .isInstanceOf(CommException.class)
         .hasMessageContaining(culprit.toString())
         .hasMessageNotContaining("\n");
   }
 
-  private TlsFiles files() {
-    TlsCredentials issued = authority.issue(HOST, authority);
-    return new TlsFiles(issued.certificate(), issued.key(), issued.roots());
+  private TlsCredentials files() {
+    return authority.issue(HOST, authority);
   }
 
-  private static CommStation station(int port, TlsFiles files, String version) {
-    TlsSettings settings =
-        TlsSettings.of(HOST, port, files)
-            .withVersions(List.of(version))
-            .withLimits(new TlsLimits(MAX_MESSAGE_BYTES, 64 * 1024, 64 * 1024, 100, 100))
-            .withTimeouts(new TlsTimeouts(GENEROUS, GENEROUS));
-    TlsComm comm = new TlsComm(settings, new ProtobufCodec());
+  private static TlsCredentials credentials(Path certificate, Path key, List<Path> roots) {
+    return new TlsCredentials(certificate, key, certificate, key, roots);
+  }
+
+  private static CommStation station(int port, TlsCredentials files, String version) {
+    StreamSettings settings =
+        StreamSettings.defaults()
+            .with(values -> {
+              values.tlsVersions = List.of(version);
+              values.messageBytes = MAX_MESSAGE_BYTES;
+              values.firstMessageBytes = 64 * 1024;
+              values.unsentBytes = 64 * 1024;
+              values.openTimeout = GENEROUS;
+              values.closeTimeout = GENEROUS;
+            });
+    StreamComm comm =
+        new StreamComm(new TcpTransport(), HOST, port, files, new ProtobufCodec(), settings);
     return CommStation.of(comm, () -> Endpoint.of(HOST, comm.port()));
   }
 }
