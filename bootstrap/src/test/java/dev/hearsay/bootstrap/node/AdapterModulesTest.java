@@ -79,7 +79,8 @@ class AdapterModulesTest extends NodeFixture {
     Bytes block = folder.blockMaker(CHANNEL).next(100).serialized();
     Path log = temporary.resolve("blocks.log");
     try (BlockLog blocks = BlockLog.open(log, 1)) {
-      blocks.append(1, block);
+      blocks.appendLater(1, block);
+      blocks.force();
     }
 
     try (NodeProcess node = start(withBlockLog(genesis("mychannel"), log))) {

@@ -8,16 +8,14 @@ import dev.hearsay.application.operate.PublishedBlocks;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.fixtures.ForwardingService;
 import dev.hearsay.fixtures.SealCrypto;
+import dev.hearsay.fixtures.StubbedNode;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,12 +42,11 @@ class PublishedBlocksTest {
 
   /** Notes channel, number and bytes of each block that it is to publish. */
   private static GossipService nodeThatNotes(List<Object> arguments) {
-    return new ForwardingService() {
-      @Override
-      public CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
-        arguments.addAll(List.of(channel, number, block));
-        return CompletableFuture.completedStage(null);
-      }
-    };
+    return StubbedNode.with(
+        "gossipBlock",
+        given -> {
+          arguments.addAll(given);
+          return CompletableFuture.completedStage(null);
+        });
   }
 }

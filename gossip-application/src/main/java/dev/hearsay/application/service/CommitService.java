@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
@@ -15,11 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The operations of a node that only the commit path needs. New operations of this kind belong
- * here, and not in {@link GossipService}, which applications implement. Thread-safe.
+ * A node as the peer sees it: the gossip service, and the operations that only a node with a ledger
+ * needs. Thread-safe.
  */
 @InternalApi
-public interface CommitService {
+public interface CommitService extends GossipService {
 
   /** Reports a new ledger height, which the node handles together with its next input. */
   @InternalApi
@@ -35,14 +36,11 @@ public interface CommitService {
    * never caused by a forgotten {@link BlockDelivery#done}.
    */
   @InternalApi
-  Subscription<? extends ChainNews> acceptForLedger(ChannelId channel);
+  Feed<ChainNews> acceptForLedger(ChannelId channel);
 
-  /**
-   * Sets whether a channel waits for missing blocks indefinitely instead of skipping them. The node
-   * does not need to have joined the channel yet.
-   */
+  /** Subscribes like {@link #accept}, for a reader that has no thread to wait with. */
   @InternalApi
-  void requireEveryBlock(ChannelId channel, boolean required);
+  Feed<ChannelMessage> acceptAsFeed(MessageFilter<ChannelMessage> filter);
 
   /**
    * Requests a range of blocks from a peer, outside of the channel's own state transfer. The node
@@ -59,55 +57,7 @@ public interface CommitService {
   @InternalApi
   CompletionStage<List<PkiId>> respondingPeers(Duration requestAge);
 
-  /**
-   * Sends a command that callers can do without. A wrapped node ignores it and replies {@link
-   * Reply.Done}.
-   */
+  /** Sends a command that has no method of its own. */
   @InternalApi
   CompletionStage<Reply> request(Input.Command command);
-
-  /** Returns the operations of a node, or of an application's wrapper around a node. */
-  static CommitService of(GossipService service) {
-    return service instanceof CommitService node ? node : new Wrapped(service);
-  }
-
-  /** Reaches a wrapped node through the methods that are kept for compatibility. */
-  record Wrapped(GossipService service) implements CommitService {
-    @Override
-    public void ledgerGrew(Input.Command.UpdateLedgerHeight update) {
-      service.ledgerGrew(update.height(), update.lastHash(), update.channel());
-    }
-
-    @Override
-    public CompletionStage<Void> gossipBlock(
-        ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted) {
-      return service.gossipBlock(channel, number, block);
-    }
-
-    @Override
-    public Subscription<? extends ChainNews> acceptForLedger(ChannelId channel) {
-      return service.acceptChain(channel);
-    }
-
-    @Override
-    public void requireEveryBlock(ChannelId channel, boolean required) {
-      service.requireEveryBlock(channel, required);
-    }
-
-    @Override
-    public CompletionStage<List<Content.Payload>> fetchBlocks(
-        ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
-      return service.fetchBlocks(channel, peer, range);
-    }
-
-    @Override
-    public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
-      return service.respondingPeers(requestAge);
-    }
-
-    @Override
-    public CompletionStage<Reply> request(Input.Command command) {
-      return CompletableFuture.completedStage(new Reply.Done());
-    }
-  }
 }

@@ -50,7 +50,7 @@ import java.util.function.Supplier;
  * Implements the calls of {@link GossipService} for a {@link RunningNode}. A query reads the node's
  * view. Any other call is checked on the caller's thread, and then becomes a command. Thread-safe.
  */
-abstract class NodeApi implements GossipService, CommitService {
+abstract class NodeApi implements CommitService {
 
   /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
   private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
@@ -313,15 +313,19 @@ abstract class NodeApi implements GossipService, CommitService {
   public CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
     Arguments.requireComplete("channel", channel);
     Arguments.requireComplete("block", block);
-    return GossipService.super.gossipBlock(channel, number, block);
+    return publishing.gossip(messageOf(channel, number, block), null);
   }
 
   @InternalApi
   @Override
   public CompletionStage<Void> gossipBlock(
       ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted) {
+    return publishing.gossip(messageOf(channel, number, block), accepted);
+  }
+
+  private static GossipMessage messageOf(ChannelId channel, long number, Bytes block) {
     Content content = new Content.DataMessage(new Content.Payload(number, block, List.of()));
-    return publishing.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content), accepted);
+    return new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content);
   }
 
   @Override
@@ -359,8 +363,14 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @InternalApi
   @Override
-  public Subscription<ChainNews> acceptForLedger(ChannelId channel) {
+  public Feed<ChainNews> acceptForLedger(ChannelId channel) {
     return subscriptions.acceptForLedger(channel);
+  }
+
+  @InternalApi
+  @Override
+  public Feed<ChannelMessage> acceptAsFeed(MessageFilter<ChannelMessage> filter) {
+    return subscriptions.accept(filter);
   }
 
   @Override

@@ -18,8 +18,6 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
-import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -374,13 +372,6 @@ public final class RunningNode extends NodeApi implements GossipService {
     } else {
       queue.put(input);
     }
-  }
-
-  @Override
-  public void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
-    Arguments.requireComplete("lastHash", lastHash);
-    Arguments.requireComplete("channel", channel);
-    ledgerGrew(new Command.UpdateLedgerHeight(channel, height, lastHash));
   }
 
   @InternalApi

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The queue between the node and one subscriber. The queue itself is unbounded, because the node
  * counts unread messages and enforces the limits.
  */
-final class SubscriptionQueue<T> implements Subscription<T> {
+final class SubscriptionQueue<T> implements Feed<T> {
 
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
@@ -244,14 +244,8 @@ final class SubscriptionQueue<T> implements Subscription<T> {
     return hasConsumer;
   }
 
-  /**
-   * Passes the messages to a handler one at a time, and uses no thread while the queue is empty.
-   *
-   * @param onEnd runs when there is nothing more to read
-   * @param recovers receives whatever reading or the handler throws, and returns whether to
-   *     continue
-   */
-  void feed(
+  @Override
+  public void feed(
       Executor executor,
       Consumer<? super T> handler,
       Runnable onEnd,

@@ -35,14 +35,15 @@ final class SubscriptionQueues {
 
   /** Converts an output of the node into a subscription's message type, and queues it. */
   @FunctionalInterface
-  private interface Feed<T> {
+  private interface Converter<T> {
     void put(Output output, SubscriptionQueue<T> queue, ReadReceipts receipts);
   }
 
   /** An open subscription. */
-  private record Route<T>(Feed<T> feed, SubscriptionQueue<T> queue, ReadReceipts receipts) {
+  private record Route<T>(
+      Converter<T> converter, SubscriptionQueue<T> queue, ReadReceipts receipts) {
     void put(Output output) {
-      feed.put(output, queue, receipts);
+      converter.put(output, queue, receipts);
     }
   }
 
@@ -59,7 +60,7 @@ final class SubscriptionQueues {
     this.answers = answers;
   }
 
-  Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter) {
+  Feed<ChannelMessage> accept(MessageFilter<ChannelMessage> filter) {
     requireDelivered(filter.interest());
     return subscribe(
         filter,
@@ -77,16 +78,16 @@ final class SubscriptionQueues {
    * @param kind the event type, {@link BlockNews} or {@link ChainNews}; events of other types are
    *     dropped
    */
-  <N extends ChainNews> Subscription<N> acceptBlocks(ChannelId channel, Class<N> kind) {
+  <N extends ChainNews> Feed<N> acceptBlocks(ChannelId channel, Class<N> kind) {
     return acceptBlocks(channel, kind, /* needsDone= */ true);
   }
 
   /** See {@link CommitService#acceptForLedger}. */
-  Subscription<ChainNews> acceptForLedger(ChannelId channel) {
+  Feed<ChainNews> acceptForLedger(ChannelId channel) {
     return acceptBlocks(channel, ChainNews.class, /* needsDone= */ false);
   }
 
-  private <N extends ChainNews> Subscription<N> acceptBlocks(
+  private <N extends ChainNews> Feed<N> acceptBlocks(
       ChannelId channel, Class<N> kind, boolean needsDone) {
     return subscribe(
         new MessageFilter<N>(MessageFilter.blocksOf(channel).interest(), news -> true),
@@ -157,8 +158,10 @@ final class SubscriptionQueues {
     }
   }
 
-  private <T> Subscription<T> subscribe(
-      MessageFilter<T> filter, BiFunction<Long, Interest, Command> command, Feed<T> feed) {
+  private <T> Feed<T> subscribe(
+      MessageFilter<T> filter,
+      BiFunction<Long, Interest, Command> command,
+      Converter<T> converter) {
     long id = commands.nextId();
     SubscriptionQueue<T> queue =
         new SubscriptionQueue<>(
@@ -169,7 +172,7 @@ final class SubscriptionQueues {
                     new GossipEvent.SubscriberFailed(CallbackFailure.printable(thrown).toString())),
             () -> unsubscribe(id),
             () -> areConsumersEnded);
-    routes.put(id, new Route<>(feed, queue, receiptsOf(id)));
+    routes.put(id, new Route<>(converter, queue, receiptsOf(id)));
     commands.send(command.apply(id, filter.interest()));
     if (commands.hasEnded()) {
       queue.end();

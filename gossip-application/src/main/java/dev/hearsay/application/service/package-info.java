@@ -32,11 +32,6 @@
  * CommandSender} matches them with their replies, and {@code SubscriptionQueues} and {@code
  * EventListeners} keep the application's code off the node loop. {@code CommitService} has the
  * operations that only the peer needs. {@code docs/tour.md} follows one call through the code.
- *
- * <p><b>Only for compatibility.</b> The methods {@code ledgerGrew}, {@code fetchBlocks} and {@code
- * respondingPeers} of {@code GossipService}, and {@code CommitService.Wrapped}, which calls them,
- * keep existing wrappers of the service working. Do not call them in new code, and do not copy
- * them: a new operation for the peer belongs in {@code CommitService}.
  */
 @NullMarked
 package dev.hearsay.application.service;

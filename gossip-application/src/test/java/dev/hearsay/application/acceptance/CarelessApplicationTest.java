@@ -60,8 +60,7 @@ class CarelessApplicationTest {
           GossipMetrics.class);
 
   /** These stages wait for a peer for as long as the caller asks, or for the node to stop. */
-  private static final Set<String> UNBOUNDED =
-      Set.of("sendByCriteria", "fetchBlocks", "termination");
+  private static final Set<String> UNBOUNDED = Set.of("sendByCriteria", "termination");
 
   private static final Content PRIVATE_DATA =
       new Content.PrivateDataMessage(

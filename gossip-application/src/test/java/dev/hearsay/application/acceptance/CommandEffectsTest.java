@@ -63,8 +63,6 @@ class CommandEffectsTest {
           "suspectPeers",
           "limitStoredBlocks",
           "queuedMessages",
-          "fetchBlocks",
-          "respondingPeers",
           "termination");
 
   private volatile CompletableFuture<Void> key = CompletableFuture.completedFuture(null);

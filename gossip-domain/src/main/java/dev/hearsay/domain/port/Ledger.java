@@ -8,13 +8,8 @@ import java.util.Optional;
  * The blocks of one channel, in order. There are no gaps between {@link #first} and {@link
  * #height}.
  *
- * <p>Implement this port to replace the storage of a node that validates configuration updates and
- * commits blocks itself. If your application commits blocks and only wants to receive them from a
- * {@code LedgerFollower} in a hand-assembled node, implement the application layer's {@code
- * BlockSink} instead.
- *
- * <p><b>Durability differs between the two:</b> {@link #append} is not durable until {@link #force}
- * returns, like {@code BlockSink.appendLater}. {@code BlockSink.append} is durable when it returns.
+ * <p>Implement this port to replace a node's storage. <b>A block is not durable until {@link
+ * #force} returns.</b>
  *
  * <p>Only one thread appends at a time. Other threads may read concurrently, and never have to wait
  * for another thread.

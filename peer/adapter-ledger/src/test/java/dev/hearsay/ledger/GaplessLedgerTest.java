@@ -64,7 +64,8 @@ class GaplessLedgerTest {
   /** Writes the log of an earlier version, which has no join block and may have gaps. */
   private void writeOldLog(int... numbers) {
     try (BlockLog old = BlockLog.open(file(), 1)) {
-      IntStream.of(numbers).forEach(number -> old.append(number, blocks.get(number)));
+      IntStream.of(numbers).forEach(number -> old.appendLater(number, blocks.get(number)));
+      old.force();
     }
   }
 

@@ -86,8 +86,10 @@ class LongChannelNameTest {
     Bytes block = firstBlock(channel);
     Path written = ledgers.resolve("written");
     try (BlockLog log = BlockLog.open(written, 0)) {
-      log.append(0, channel.block());
-      log.append(1, block);
+      log.appendLater(0, channel.block());
+      log.force();
+      log.appendLater(1, block);
+      log.force();
     }
     Files.move(written, ledgers.resolve(channel.channel() + ".blocks"));
 

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.acceptance.RunningNodes;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.ServiceSettings;
@@ -119,7 +117,7 @@ class RecordedNodeTest {
       nodes.joinChannel();
       owner.serveBlocks(RunningNodes.CHANNEL, number -> Optional.of(nodes.serializedBlock(number)));
       done(owner.updateLedgerHeight(30, RunningNodes.CHANNEL));
-      LedgerFollower ledger = Followers.follow(late, BlockSink.counting(1));
+      FollowedChannel ledger = FollowedChannel.follow(late);
       awaitUntil(() -> ledger.height() == 30);
     }
 

@@ -22,8 +22,8 @@ import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
-import dev.hearsay.fixtures.ForwardingService;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.fixtures.StubbedNode;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.FabricBlockFormat;
@@ -191,7 +191,7 @@ class ForbiddenSignerTest {
   }
 
   private CommitTarget attach(Committer committer, JoinBlock genesis) {
-    var node = new ServiceGossip(new ForwardingService() {}, genesis.channel());
+    var node = new ServiceGossip(StubbedNode.unused(), genesis.channel());
     return committer.attach(node, crypto.service(), List.of());
   }
 

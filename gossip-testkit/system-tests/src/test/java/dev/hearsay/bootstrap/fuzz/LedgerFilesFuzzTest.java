@@ -102,7 +102,8 @@ class LedgerFilesFuzzTest {
       if (!isReadable(log) || hasHighestNumber) {
         return;
       }
-      log.append(next, APPENDED);
+      log.appendLater(next, APPENDED);
+      log.force();
     } catch (UncheckedIOException rejected) {
       assertThat(rejected).hasCauseInstanceOf(UnusableBlockLogException.class);
       assertThat(Files.readAllBytes(logFile())).isEqualTo(content);

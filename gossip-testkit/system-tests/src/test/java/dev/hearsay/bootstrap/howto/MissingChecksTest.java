@@ -15,11 +15,9 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityCheck;
-import dev.hearsay.fixtures.ForwardingService;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
@@ -29,7 +27,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,19 +69,6 @@ class MissingChecksTest {
       assertThat(page)
           .containsIgnoringCase(
               "| %s | `%s` | %s |".formatted(check.title(), check.method(), check.consequence()));
-    }
-  }
-
-  @Test
-  void aServiceThatCannotServeALedgerSaysSo() {
-    try (LogCapture log = new LogCapture(GossipService.class.getName())) {
-      new ForwardingService().serveBlocks(ChannelId.of("trade"), ignored -> Optional.empty());
-
-      assertThat(log.lines())
-          .singleElement()
-          .asString()
-          .startsWith("WARN channel trade")
-          .contains("ForwardingService", "serveBlocks");
     }
   }
 

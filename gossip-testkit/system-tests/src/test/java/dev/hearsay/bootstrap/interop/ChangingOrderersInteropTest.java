@@ -7,31 +7,42 @@ import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.withValue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.inject.Module;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.hearsay.application.delivery.OrdererDelivery;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
-import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.it.SigningPeer;
+import dev.hearsay.bootstrap.wiring.Assembly;
+import dev.hearsay.bootstrap.wiring.HearsayModule;
+import dev.hearsay.bootstrap.wiring.LedgerModule;
+import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
-import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryView;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.OrdererAddresses;
-import dev.hearsay.wire.config.ConfigBlocks;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** A node gets every block once although orderers stop, or are no longer named. */
@@ -42,68 +53,49 @@ class ChangingOrderersInteropTest {
   /** A node that fetches the blocks of the channel from the orderers in its configuration. */
   private static final class Follower implements AutoCloseable {
     private final OrdererCluster cluster;
-    private final GrpcTransports transports = new GrpcTransports(2);
-    private final EmbeddedNode node;
-    private final LedgerFollower ledger;
-    private final OrdererDelivery delivery;
-    private volatile OrderingService orderers;
+    private final Closer closer = new Closer();
+    private final ChannelManager channels;
+    private final FullNode node;
 
     Follower(OrdererCluster cluster) {
       this.cluster = cluster;
       SigningPeer peer = cluster.peer(1);
-      Path tls = peer.member().tlsFolder();
       BcCrypto crypto =
           BcCrypto.open(
               CryptoSettings.of(peer.member().mspFolder(), "Org1MSP"),
               SignatureProvider.select(ProviderPreference.AUTO),
               Instant.now());
-      orderers = ConfigBlocks.orderingService(cluster.genesis()).orElseThrow();
-      node =
-          EmbeddedNode.crypto(crypto.service(), crypto.advisor(), crypto.channels())
-              .endpoint("localhost:0")
-              .tls(tls.resolve("server.crt"), tls.resolve("server.key"), tls.resolve("ca.crt"))
-              .start();
-      ledger =
-          LedgerFollower.join(
-                  node.service(),
-                  ConfigBlocks.read(cluster.genesis()).orElseThrow(),
-                  new ConfiguringSink())
-              .toCompletableFuture()
-              .join();
-      delivery =
-          new OrdererDelivery(
-              node.service(),
-              crypto.service(),
-              OrdererCluster.client(peer, peer.crypto()::sign, InstantSource.system(), transports),
-              DeliverySettings.defaults(),
-              false);
-      delivery.start(ledger, () -> orderers);
+      GrpcTransports transports = closer.register(new GrpcTransports(2));
+      NodeRuntime runtime = closer.register(new NodeRuntime());
+      channels =
+          closer.register(
+              new ChannelManager(List.of(ChannelFile.parse("genesis", cluster.genesis()))));
+      Endpoint endpoint = Endpoint.of("peer", 7051);
+      Comm alone = new MemoryNetwork(Delivery.immediate()).join("peer", endpoint);
+      Module adapters =
+          binder -> {
+            binder.bind(CryptoAdapter.class).toInstance(crypto.adapter());
+            binder
+                .bind(TransportAdapter.class)
+                .toInstance(TransportAdapter.withoutTls(alone, endpoint::port));
+            binder
+                .bind(OrdererClient.class)
+                .toInstance(
+                    OrdererCluster.client(
+                        peer, peer.crypto()::sign, InstantSource.system(), transports));
+          };
+      Module leader =
+          new HearsayModule(
+              new NodePlan(NodeSettings.defaults(), endpoint, Endpoint.NONE),
+              new StartupPlan(
+                  List.of(), channels, DeliveryClientSettings.defaults(Leadership.STATIC)),
+              runtime,
+              List.of(adapters, LedgerModule.none()));
+      node = closer.register(Assembly.injector(leader).getInstance(NodeStartup.class).start());
     }
 
-    /** Counts blocks, and reads which orderers they name. */
-    private final class ConfiguringSink implements BlockSink {
-      private final BlockSink counting = BlockSink.counting(1);
-
-      @Override
-      public long height() {
-        return counting.height();
-      }
-
-      @Override
-      public void append(long number, Bytes block) {
-        ConfigBlocks.orderingService(block).ifPresent(named -> orderers = named);
-        counting.append(number, block);
-      }
-
-      @Override
-      public Optional<Bytes> read(long number) {
-        return Optional.empty();
-      }
-
-      @Override
-      public void close() {
-        counting.close();
-      }
+    private long height() {
+      return channels.all().getFirst().committer().height();
     }
 
     /** Has blocks created, and waits for them. */
@@ -117,12 +109,11 @@ class ChangingOrderersInteropTest {
     void awaitAll() {
       await("each block once")
           .atMost(TIMEOUT)
-          .until(
-              () -> ledger.height() == cluster.height() && view().blocks() == cluster.height() - 1);
+          .until(() -> height() == cluster.height() && view().blocks() == cluster.height() - 1);
     }
 
     DeliveryView view() {
-      return delivery.views().getFirst();
+      return node.deliveries().getFirst();
     }
 
     /** The orderer that sends blocks. */
@@ -139,10 +130,7 @@ class ChangingOrderersInteropTest {
 
     @Override
     public void close() {
-      delivery.close();
-      ledger.close();
-      node.close();
-      transports.close();
+      closer.close();
     }
   }
 

@@ -15,7 +15,7 @@ import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.ServiceGossip;
-import dev.hearsay.application.service.ChainNews;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.cli.node.NodeOptions;
@@ -27,7 +27,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.fixtures.ForwardingService;
+import dev.hearsay.fixtures.StubbedNode;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.wire.msp.FabricMSPConfig;
 import dev.hearsay.wire.msp.MSPConfig;
@@ -36,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -87,7 +86,8 @@ class ChannelManagerTest extends NodeFixture {
 
   private void logFirstBlock() {
     try (BlockLog blocks = BlockLog.open(log, 1)) {
-      blocks.append(1, folder.blockMaker(CHANNEL).next(10).serialized());
+      blocks.appendLater(1, folder.blockMaker(CHANNEL).next(10).serialized());
+      blocks.force();
     }
   }
 
@@ -168,7 +168,7 @@ class ChannelManagerTest extends NodeFixture {
     CommitPorts ports =
         new CommitPorts(folder.crypto().service(), new FabricBlockFormat(), LedgerStore.none());
     try (NodeProcess node = start()) {
-      GossipService service = rejecting("bad", opened, node.service());
+      CommitService service = rejecting("bad", opened, node.service());
       ChannelLifecycle.Node joining =
           new ChannelLifecycle.Node(
               name -> new ServiceGossip(service, name),
@@ -188,23 +188,19 @@ class ChannelManagerTest extends NodeFixture {
   }
 
   /** A service that rejects one channel, and notes which subscriptions are opened. */
-  private static GossipService rejecting(
+  private static CommitService rejecting(
       String channel, List<Subscription<?>> opened, GossipService real) {
-    return new ForwardingService(real) {
-      @Override
-      public CompletionStage<Void> joinChan(ChannelConfig config) {
-        return config.channel().equals(ChannelId.of(channel))
-            ? CompletableFuture.failedStage(new IllegalArgumentException("planted"))
-            : super.joinChan(config);
+    return StubbedNode.of((proxy, method, arguments) -> {
+      if (method.getName().equals("joinChan")
+          && ((ChannelConfig) arguments[0]).channel().equals(ChannelId.of(channel))) {
+        return CompletableFuture.failedStage(new IllegalArgumentException("planted"));
       }
-
-      @Override
-      public Subscription<? extends ChainNews> acceptChain(ChannelId name) {
-        Subscription<? extends ChainNews> subscription = super.acceptChain(name);
+      Object result = method.invoke(real, arguments);
+      if (result instanceof Subscription<?> subscription) {
         opened.add(subscription);
-        return subscription;
       }
-    };
+      return result;
+    });
   }
 
   private String errorOf(String... channels) {

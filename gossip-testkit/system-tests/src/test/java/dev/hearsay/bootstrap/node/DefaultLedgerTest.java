@@ -147,7 +147,8 @@ class DefaultLedgerTest extends NodeFixture {
   private static void replace(Path ledger, ChannelFile genesis) throws IOException {
     Files.delete(ledger);
     try (BlockLog blocks = BlockLog.open(ledger, 0)) {
-      blocks.append(0, genesis.block());
+      blocks.appendLater(0, genesis.block());
+      blocks.force();
     }
   }
 

@@ -3,12 +3,12 @@
 package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
@@ -17,6 +17,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.ledger.ChannelFile;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +32,7 @@ class FatalErrorTest extends NodeFixture {
   private static final List<Logger> LOGGERS =
       List.of(
           (Logger) LoggerFactory.getLogger(RunningNode.class),
-          (Logger) LoggerFactory.getLogger(LedgerFollower.class));
+          (Logger) LoggerFactory.getLogger(Follower.class));
 
   /** Like the JVM, every place throws the same instance. */
   private final Error error = new OutOfMemoryError("planted");
@@ -95,31 +96,22 @@ class FatalErrorTest extends NodeFixture {
   }
 
   @Test
-  void ledgerReportsTheErrorAlthoughItsSinkCannotBeClosed() {
-    BlockSink sink =
-        new BlockSink() {
-          @Override
-          public long height() {
-            return 1;
-          }
+  void channelReportsTheErrorOfItsConsumer() {
+    ChannelFile genesis = folder.channels("one").getFirst();
+    try (EmbeddedNode node =
+        EmbeddedNode.member("Org1MSP", folder.peer(0).tlsFolder().resolveSibling(""))
+            .endpoint("127.0.0.1:0")
+            .channel(
+                genesis.file(),
+                block -> {
+                  throw error;
+                })
+            .start()) {
+      Bytes block = folder.blockMaker(genesis.channel()).next(10).serialized();
 
-          @Override
-          public void append(long number, Bytes block) {}
+      assertThatThrownBy(() -> node.publish(block)).hasRootCause(error);
 
-          @Override
-          public void close() {
-            throw error;
-          }
-        };
-    try (EmbeddedNode node = embeddedNode()) {
-      LedgerFollower follower =
-          LedgerFollower.join(node.service(), folder.channels("one").getFirst().config(), sink)
-              .toCompletableFuture()
-              .join();
-
-      follower.close();
-
-      assertFails(follower.termination());
+      assertFails(node.termination());
     }
   }
 }

@@ -50,7 +50,8 @@ class NodeBackfillTest extends NodeFixture {
                   NewConfigurations.after(
                       genesis.block(), NewConfigurations::addPolicy, folder.administrators()))
               .serialized();
-      log.append(JOIN_BLOCK, update);
+      log.appendLater(JOIN_BLOCK, update);
+      log.force();
       latest = ChannelFile.read(Files.write(temporary.resolve("latest.block"), update.toArray()));
     }
     sourceConfiguration = folder.write("source.yaml");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
@@ -33,7 +34,8 @@ class NodeCompressionTest extends NodeFixture {
     Bytes block = ordererAfter(genesis).next("certificate ".repeat(10_000)).serialized();
     Path file = temporary.resolve("source.log");
     try (BlockLog log = BlockLog.open(file, 1)) {
-      log.append(1, block);
+      log.appendLater(1, block);
+      log.force();
     }
     Path configuration = folder.with("hearsay.compression", setting).write("source.yaml");
     configureFollower();
@@ -48,7 +50,9 @@ class NodeCompressionTest extends NodeFixture {
       await().atMost(TIMEOUT).until(() -> !late.service().peersOfChannel(CHANNEL).isEmpty());
       PeerAddress source = late.service().peers().getFirst().address();
 
-      assertThat(late.service().fetchBlocks(CHANNEL, source, new Content.RemoteStateRequest(1, 1)))
+      assertThat(
+              ((CommitService) late.service())
+                  .fetchBlocks(CHANNEL, source, new Content.RemoteStateRequest(1, 1)))
           .succeedsWithin(TIMEOUT)
           .isEqualTo(List.of(new Payload(1, block, List.of())));
       assertThat(responses.poll(Duration.ZERO).isPresent()).isEqualTo(isPlain);

@@ -102,7 +102,8 @@ class ReconfigurationTest extends NodeFixture {
   private void publishBlockThatTheFollowerHas() throws InterruptedException {
     MadeBlock block = orderer.next(10);
     try (BlockLog blocks = BlockLog.open(blockLog, 1)) {
-      blocks.append(block.number(), block.serialized());
+      blocks.appendLater(block.number(), block.serialized());
+      blocks.force();
     }
     admin.publish(CHANNEL, block.serialized());
   }

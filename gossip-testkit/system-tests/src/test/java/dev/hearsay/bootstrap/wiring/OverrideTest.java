@@ -27,6 +27,7 @@ import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.LoopPorts.OffloadFactory;
@@ -434,7 +435,9 @@ class OverrideTest {
                     .getInstance(NodeStartup.class)
                     .serve(GossipNode::new))
             .service();
-    assertThat(peer.fetchBlocks(CHANNEL, source, new Content.RemoteStateRequest(1, 1)))
+    assertThat(
+            ((CommitService) peer)
+                .fetchBlocks(CHANNEL, source, new Content.RemoteStateRequest(1, 1)))
         .succeedsWithin(TIMEOUT);
   }
 

@@ -4,12 +4,9 @@ package dev.hearsay.bootstrap.embed;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
-import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.ChainNews;
-import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
@@ -30,11 +27,9 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -51,17 +46,16 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The ledgers call the service directly, so they never cause the warning. Thread-safe.
  */
-final class LedgerBypassWarning implements GossipService, CommitService {
+final class LedgerBypassWarning implements GossipService {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final GossipService service;
-  private final CommitService commits;
   private final ChannelManager channels;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   LedgerBypassWarning(GossipService service, ChannelManager channels) {
     this.service = service;
-    this.commits = CommitService.of(service);
+
     this.channels = channels;
   }
 
@@ -93,20 +87,6 @@ final class LedgerBypassWarning implements GossipService, CommitService {
   @Override
   public CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
     CompletionStage<Void> result = service.gossipBlock(channel, number, block);
-    warn(channel, "gossipBlock");
-    return result;
-  }
-
-  @Override
-  public void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
-    service.ledgerGrew(height, lastHash, channel);
-    warn(channel, "ledgerGrew");
-  }
-
-  @Override
-  public CompletionStage<Void> gossipBlock(
-      ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted) {
-    CompletionStage<Void> result = commits.gossipBlock(channel, number, block, accepted);
     warn(channel, "gossipBlock");
     return result;
   }
@@ -275,33 +255,5 @@ final class LedgerBypassWarning implements GossipService, CommitService {
   @Override
   public boolean hasFailed() {
     return service.hasFailed();
-  }
-
-  @Override
-  public CompletionStage<List<Content.Payload>> fetchBlocks(
-      ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
-    return service.fetchBlocks(channel, peer, range);
-  }
-
-  @Override
-  public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
-    return service.respondingPeers(requestAge);
-  }
-
-  // ---- CommitService
-
-  @Override
-  public void ledgerGrew(Input.Command.UpdateLedgerHeight update) {
-    commits.ledgerGrew(update);
-  }
-
-  @Override
-  public Subscription<? extends ChainNews> acceptForLedger(ChannelId channel) {
-    return commits.acceptForLedger(channel);
-  }
-
-  @Override
-  public CompletionStage<Reply> request(Input.Command command) {
-    return commits.request(command);
   }
 }

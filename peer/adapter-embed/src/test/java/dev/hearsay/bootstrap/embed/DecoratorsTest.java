@@ -8,14 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.LedgerStore;
-import dev.hearsay.application.delivery.ElectedDelivery;
-import dev.hearsay.application.delivery.OrdererDelivery;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
-import dev.hearsay.application.service.GossipService;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.config.CollectionConfig;
-import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -28,7 +24,6 @@ import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.port.TransientStore;
@@ -361,33 +356,6 @@ class DecoratorsTest {
 
       handler.committed(CHANNEL, 7, Bytes.utf8("tx1"));
       await().atMost(TIMEOUT).until(() -> store.txIdAt(CHANNEL, 7, 0).isPresent());
-    }
-  }
-
-  // ---- GossipService
-
-  private static void prepareElections(GossipService service) {
-    OrdererClient unused = implement(OrdererClient.class, (proxy, method, arguments) -> null);
-    try (OrdererDelivery delivery =
-        new OrdererDelivery(
-            service,
-            network.keys().crypto().service(),
-            unused,
-            DeliverySettings.defaults(),
-            /* gossipsBlocks= */ true)) {
-      new ElectedDelivery(service, delivery, ElectionSettings.defaults()).close();
-    }
-  }
-
-  @Test
-  void decoratedServiceIsReportedIfItTakesPartInElections() {
-    try (EmbeddedNode node = network.first().start()) {
-      prepareElections(node.service());
-      assertThat(reports()).isEmpty();
-
-      prepareElections(decorated(GossipService.class, node.service()));
-
-      assertReported("INFO", "leader failover relies on timeouts alone");
     }
   }
 }

@@ -152,7 +152,8 @@ class EmbeddedNodeTest {
     List<Bytes> blocks = List.of(block("one"), block("two"), block("three"));
     Path log = folder.resolve("late.log");
     try (BlockLog late = BlockLog.open(log, 3)) {
-      late.append(3, blocks.getLast());
+      late.appendLater(3, blocks.getLast());
+      late.force();
     }
     CountDownLatch complete = new CountDownLatch(1);
     GossipMetrics progress =

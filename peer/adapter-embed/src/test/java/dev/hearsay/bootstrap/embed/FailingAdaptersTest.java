@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
@@ -22,6 +22,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.SecurityAdvisor;
@@ -36,7 +37,6 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -228,17 +228,21 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
     orderers.append(CHANNEL, nextBlock());
     MemoryOrderer withholding = orderers.add("withholding");
     withholding.stopAt(1);
-    List<OrderingService.Orderer> listed =
-        new CopyOnWriteArrayList<>(List.of(withholding.address()));
-    LedgerFollower ledger = startLeader(orderers, () -> new OrderingService("BFT", listed));
+    MemoryOrderer honest = orderers.add("honest");
+    honest.fail(DeliveryEnd.SERVICE_UNAVAILABLE);
+    FullNode node =
+        startLeader(
+            orderers, new OrderingService("BFT", List.of(withholding.address(), honest.address())));
     await().atMost(TIMEOUT).until(() -> withholding.requests() > 0);
 
     isDown = true;
-    listed.add(orderers.add("honest").address());
+    honest.recover();
     await().atMost(TIMEOUT).until(() -> log.contains("stopped fetching blocks", 1));
     isDown = false;
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 2);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> node.service().view().channel(CHANNEL).orElseThrow().ledgerHeight() == 2);
   }
 
   private void refusesARequestForPrivateData() {

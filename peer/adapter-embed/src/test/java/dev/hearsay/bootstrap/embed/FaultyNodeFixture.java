@@ -5,22 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.delivery.OrdererDelivery;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -33,6 +42,8 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.MemoryOrderers;
+import dev.hearsay.wire.ProtobufCodec;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -42,12 +53,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,23 +124,50 @@ abstract class FaultyNodeFixture {
         faulty(crypto(1)).channel(joinBlock, folder.resolve("node.log"), block -> {}).start());
   }
 
-  LedgerFollower startLeader(MemoryOrderers orderers, Supplier<OrderingService> listed) {
-    BcCrypto crypto = crypto(1);
-    GossipService node = closer.register(faulty(crypto).start()).service();
-    ChannelConfig config = ChannelFile.read(network.genesis()).config();
-    LedgerFollower ledger =
-        closer.register(
-            LedgerFollower.join(node, config, BlockSink.counting(1)).toCompletableFuture().join());
+  /** Starts a static leader to which the channel's configuration appears to list these orderers. */
+  FullNode startLeader(MemoryOrderers orderers, OrderingService listed) {
+    BcCrypto keys = crypto(1);
+    MessageCryptoService crypto = failing(MessageCryptoService.class, keys.service());
+    Endpoint endpoint = Endpoint.parse("node:7051");
+    NodePorts ports =
+        new NodePorts(
+            links.join("node", endpoint),
+            new ProtobufCodec(),
+            crypto,
+            keys.advisor(),
+            keys.channels(),
+            certificates -> {},
+            events::add);
+    SelfDescription self = new SelfDescription(endpoint, endpoint, Bytes.EMPTY, crypto.self());
+    BlockFormat fabric = new FabricBlockFormat();
+    InvocationHandler listing =
+        (proxy, method, arguments) ->
+            method.getName().equals("orderingService")
+                ? Optional.of(listed)
+                : method.invoke(fabric, arguments);
+    BlockFormat format =
+        (BlockFormat)
+            Proxy.newProxyInstance(
+                BlockFormat.class.getClassLoader(), new Class<?>[] {BlockFormat.class}, listing);
     Duration quickly = Duration.ofMillis(300);
-    OrdererDelivery delivery =
-        new OrdererDelivery(
-            node,
-            failing(MessageCryptoService.class, crypto.service()),
-            orderers.newClient(),
+    DeliveryClientSettings delivery =
+        new DeliveryClientSettings(
+            Leadership.STATIC,
+            ElectionSettings.defaults(),
             new DeliverySettings(quickly, quickly, quickly, TIMEOUT, quickly),
+            List.of(),
             /* gossipsBlocks= */ false);
-    closer.register(delivery).start(ledger, listed);
-    return ledger;
+    NodeRuntime runtime = closer.register(new NodeRuntime());
+    ChannelManager channels =
+        closer.register(new ChannelManager(List.of(ChannelFile.read(network.genesis()))));
+    return closer.register(
+        new NodeStartup(
+                new StartupPlan(List.of(), channels, delivery),
+                maker -> RunningNode.start(NodeSettings.defaults(), self, ports, runtime, maker),
+                new CommitPorts(crypto, format, LedgerStore.none()),
+                service -> orderers.newClient(),
+                (service, resources) -> List.of())
+            .start());
   }
 
   EmbeddedNode startPeer() {

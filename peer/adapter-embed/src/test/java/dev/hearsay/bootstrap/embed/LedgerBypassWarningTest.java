@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.embed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.id.Bytes;
@@ -15,7 +14,6 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.fixtures.LogCapture;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,8 +67,8 @@ class LedgerBypassWarningTest {
         Named.of("gossip", service -> service.gossip(message)),
         Named.of("gossipBlock", service -> service.gossipBlock(CHANNEL, 1, block)),
         Named.of("height", service -> service.updateLedgerHeight(2, CHANNEL)),
-        Named.of("height and hash", service -> service.updateLedgerHeight(2, Bytes.EMPTY, CHANNEL)),
-        Named.of("ledgerGrew", service -> service.ledgerGrew(2, Bytes.EMPTY, CHANNEL)));
+        Named.of(
+            "height and hash", service -> service.updateLedgerHeight(2, Bytes.EMPTY, CHANNEL)));
   }
 
   @ParameterizedTest
@@ -131,15 +129,9 @@ class LedgerBypassWarningTest {
   }
 
   @Test
-  void noDefaultMethodTakesThePlaceOfTheNodesMethod() {
-    assertThat(node.service().getClass().getMethods()).noneMatch(Method::isDefault);
-  }
-
-  @Test
   void serviceIsOtherwiseTheNodeItself() {
     GossipService service = node.service();
 
-    assertThat(service).isInstanceOf(CommitService.class);
     assertThat(List.of(service).contains(node.service())).isTrue();
     assertThat(service.queuedMessages().toCompletableFuture().join()).isEmpty();
     assertThatThrownBy(() -> service.limitStoredBlocks(-1))

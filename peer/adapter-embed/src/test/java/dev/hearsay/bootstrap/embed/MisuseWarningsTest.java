@@ -11,7 +11,6 @@ import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.application.service.BlockDelivery;
-import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -115,14 +115,19 @@ final class MisuseWarningsTest {
   @EnumSource
   void fullSubscriberNamesItsChannelAndDoneIfItNeedsThatCall(Reader reader) {
     GossipService publisher = join(network.first(), "publisher");
-    GossipService node =
-        join(EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("publisher:7051"), "node");
-    closer.register(
+    NodeBuilder builder =
+        EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("publisher:7051");
+    CompletableFuture<Void> hanging = new CompletableFuture<>();
+    if (reader == Reader.LEDGER) {
+      builder.channel(network.genesis(), block -> hanging.join());
+    }
+    GossipService node = join(builder, "node");
+    closer.<AutoCloseable>register(
         switch (reader) {
           case BLOCKS -> node.acceptBlocks(CHANNEL);
           case CHAIN -> node.acceptChain(CHANNEL);
           case MESSAGES -> node.accept(MessageFilter.blocksOf(CHANNEL));
-          case LEDGER -> CommitService.of(node).acceptForLedger(CHANNEL);
+          case LEDGER -> () -> hanging.complete(null);
         });
     await().atMost(TIMEOUT).until(() -> !publisher.peersOfChannel(CHANNEL).isEmpty());
 

@@ -55,8 +55,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class ChannelCandidate {
 
-  /** Named after the public class, which users configure. */
-  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.ELECTION);
+  private static final Logger LOG = LoggerFactory.getLogger(ChannelCandidate.class);
 
   private final ChannelGossip gossip;
   private final BiConsumer<Set<PkiId>, Runnable> lead;

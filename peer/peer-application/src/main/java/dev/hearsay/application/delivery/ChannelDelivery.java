@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class ChannelDelivery {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.DELIVERY);
+  private static final Logger LOG = LoggerFactory.getLogger(ChannelDelivery.class);
 
   /** The minimum time between two status updates, so that a burst of blocks shares their cost. */
   private static final Duration REPORT_INTERVAL = Duration.ofMillis(50);

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Tells operators which orderer is sending a channel's blocks, and what to do if none is. */
 final class DeliveryLog {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.DELIVERY);
+  private static final Logger LOG = LoggerFactory.getLogger(DeliveryLog.class);
 
   private final ChannelId channel;
   private final GossipMetrics metrics;

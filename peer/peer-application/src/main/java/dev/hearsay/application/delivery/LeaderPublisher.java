@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>Confined to the follower's loop. Block numbers are unsigned.
  */
 final class LeaderPublisher {
-  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.DELIVERY);
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderPublisher.class);
 
   /** How many small blocks the node is given before it has reported room for more. */
   private static final int MAX_IN_FLIGHT = 16;

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.ELECTION);
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyDriver.class);
 
   private final ChannelDelivery.Source source;
   private final Follower ledger;

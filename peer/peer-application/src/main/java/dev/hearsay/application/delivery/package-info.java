@@ -7,10 +7,6 @@
  * ChannelLifecycle} starts for each channel that a node leads. With leader election, {@link
  * dev.hearsay.application.delivery.ChannelCandidate} runs the state machines of {@code
  * domain.election}, which decide when to fetch.
- *
- * <p>{@link dev.hearsay.application.delivery.OrdererDelivery} and {@link
- * dev.hearsay.application.delivery.ElectedDelivery} offer the same code to applications that
- * assemble a node by hand. Hearsay's own nodes do not use them.
  */
 @NullMarked
 package dev.hearsay.application.delivery;

@@ -32,14 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The highest bit of the length marks a block whose configuration never takes effect.
  *
- * <p>This class implements both {@link BlockSink} and {@link Ledger}, and <b>their {@code append}
- * methods differ in durability</b>:
- *
- * <ul>
- *   <li>{@link #append(long, Bytes)} forces the block to disk before it returns.
- *   <li>{@link #append(long, Bytes, boolean)} and all other methods that append do not. Call {@link
- *       #force} afterward.
- * </ul>
+ * <p>An appended block is not durable until {@link #force} returns.
  *
  * <p>Blocks are stored in ascending order. A crash can corrupt any block that was appended after
  * the last force, because the operating system may write them in any order. Reopening the file
@@ -53,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Multiple threads can read blocks by number while other blocks are being appended.
  */
-public final class BlockLog implements BlockSink, Ledger {
+public final class BlockLog implements Ledger {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockLog.class);
 
@@ -343,25 +336,11 @@ public final class BlockLog implements BlockSink, Ledger {
         : read(reading(() -> index.require(last.configuration())).number());
   }
 
-  /**
-   * Appends a block and <b>forces it to disk</b>. Equivalent to {@link #appendLater} followed by
-   * {@link #force}.
-   */
-  @Override
-  public void append(long number, Bytes block) {
-    appendLater(number, block);
-    force();
-  }
-
-  @Override
+  /** Appends a block that does not configure the channel. */
   public void appendLater(long number, Bytes block) {
     appendUnforced(new BlockLogRecord(number, block, false), /* configures= */ false);
   }
 
-  /**
-   * Appends a block <b>without forcing it to disk</b>, unlike {@link #append(long, Bytes)}. If
-   * {@code configures} is false, this method is equivalent to {@link #appendLater}.
-   */
   @Override
   public void append(long number, Bytes block, boolean configures) {
     appendUnforced(new BlockLogRecord(number, block, false), configures);

@@ -81,10 +81,7 @@ public interface ChannelGossip {
   /** Lists the peers that may be sending a large response to a request of the given age. */
   CompletionStage<List<PkiId>> respondingPeers(Duration requestAge);
 
-  /**
-   * Sends a command that callers can do without. A wrapped node ignores it and replies {@link
-   * Reply.Done}.
-   */
+  /** Sends a command that has no method of its own. */
   CompletionStage<Reply> request(Command command);
 
   /** Sends a message to the other candidates in the channel's leader election. */

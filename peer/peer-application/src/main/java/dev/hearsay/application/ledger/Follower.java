@@ -46,10 +46,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class Follower {
 
-  /** Log configurations refer to this name, so it applies even in nodes without that class. */
-  private static final String LOGGER_NAME = "dev.hearsay.application.ledger.LedgerFollower";
-
-  private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
+  private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
   /** The maximum number of received events that share the cost of being made durable. */
   private static final int MAX_GROUP = 256;

@@ -2,8 +2,8 @@
 package dev.hearsay.application.ledger;
 
 /**
- * Thrown when a {@link BlockSink} rejects a block even though the orderers signed it. The channel
- * cannot continue with this block, and no other peer can supply a better one.
+ * Thrown when a {@link CommitTarget} rejects a block even though the orderers signed it. The
+ * channel cannot continue with this block, and no other peer can supply a better one.
  */
 public final class RefusedBlockException extends RuntimeException {
   private static final long serialVersionUID = 1L;

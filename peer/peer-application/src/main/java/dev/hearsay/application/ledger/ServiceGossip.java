@@ -12,11 +12,9 @@ import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.CommitService;
-import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.Feed;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.Subscription;
-import dev.hearsay.application.service.Subscriptions;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -39,7 +37,7 @@ import java.util.function.Consumer;
 
 /** Connects the state machines of one channel to a running node. */
 @InternalApi
-public record ServiceGossip(GossipService service, ChannelId channel) implements ChannelGossip {
+public record ServiceGossip(CommitService service, ChannelId channel) implements ChannelGossip {
 
   @Override
   public NodeView view() {
@@ -69,7 +67,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public void serve(BlockReader ledger, boolean needsEveryBlock) {
     service.serveBlocks(channel, ledger);
-    CommitService.of(service).requireEveryBlock(channel, needsEveryBlock);
+    service.requireEveryBlock(channel, needsEveryBlock);
   }
 
   @Override
@@ -79,8 +77,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
 
   @Override
   public void ledgerGrew(long height, Bytes lastHash, long advertised) {
-    CommitService.of(service)
-        .ledgerGrew(new Input.Command.UpdateLedgerHeight(channel, height, lastHash, advertised));
+    service.ledgerGrew(new Input.Command.UpdateLedgerHeight(channel, height, lastHash, advertised));
   }
 
   @Override
@@ -91,22 +88,22 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public CompletionStage<Void> publish(
       long number, Bytes block, CompletableFuture<Reply> accepted) {
-    return CommitService.of(service).gossipBlock(channel, number, block, accepted);
+    return service.gossipBlock(channel, number, block, accepted);
   }
 
   @Override
   public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
-    return CommitService.of(service).respondingPeers(requestAge);
+    return service.respondingPeers(requestAge);
   }
 
   @Override
   public CompletionStage<List<Payload>> fetch(PeerAddress peer, RemoteStateRequest range) {
-    return CommitService.of(service).fetchBlocks(channel, peer, range);
+    return service.fetchBlocks(channel, peer, range);
   }
 
   @Override
   public CompletionStage<Reply> request(Input.Command command) {
-    return CommitService.of(service).request(command);
+    return service.request(command);
   }
 
   @Override
@@ -122,7 +119,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public void subscribe(Follower follower) {
     feed(
-        CommitService.of(service).acceptForLedger(channel),
+        service.acceptForLedger(channel),
         follower.scope(),
         Runnable::run,
         event -> follower.receive(() -> apply(event, follower)),
@@ -145,7 +142,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
     feed(
-        service.accept(
+        service.acceptAsFeed(
             MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class)),
         scope,
         scope::execute,
@@ -155,17 +152,15 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
 
   /** Feeds a handler until the scope is closed. If the feed fails, so does the scope. */
   private static <T> void feed(
-      Subscription<T> messages,
-      LoopScope scope,
-      Executor executor,
-      Consumer<T> handler,
-      Runnable onEnd) {
+      Feed<T> messages, LoopScope scope, Executor executor, Consumer<T> handler, Runnable onEnd) {
     scope.onClose(messages::close);
-    Subscriptions.feed(
-        messages,
+    messages.feed(
         executor,
         handler,
         onEnd,
-        thrown -> scope.when(CompletableFuture.failedStage(thrown), never -> {}));
+        thrown -> {
+          scope.when(CompletableFuture.failedStage(thrown), never -> {});
+          return false;
+        });
   }
 }

@@ -228,7 +228,8 @@ class BlockIndexTest {
     write(0, 5);
     try (BlockLog log = BlockLog.open(file(), 0)) {
       for (long number = 5; number < 15; number++) {
-        log.append(number, block(number));
+        log.appendLater(number, block(number));
+        log.force();
       }
     }
 

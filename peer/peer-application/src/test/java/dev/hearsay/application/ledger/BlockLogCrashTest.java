@@ -90,7 +90,8 @@ class BlockLogCrashTest {
     try (BlockLog log = BlockLog.open(file, 1)) {
       assertThat(log.height()).isEqualTo(number + 1);
       for (int next = number + 1; next <= LAST; next++) {
-        log.append(next, block(next));
+        log.appendLater(next, block(next));
+        log.force();
       }
       for (int each = 1; each <= LAST; each++) {
         assertThat(log.read(each)).contains(block(each));
@@ -196,7 +197,8 @@ class BlockLogCrashTest {
 
     try (BlockLog log = BlockLog.openLedger(file, 1, (ledger, block) -> false)) {
       for (int number = 1; number <= LAST; number++) {
-        log.append(number, block(number));
+        log.appendLater(number, block(number));
+        log.force();
       }
     }
 

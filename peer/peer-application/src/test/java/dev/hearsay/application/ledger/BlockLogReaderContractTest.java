@@ -27,7 +27,8 @@ class BlockLogReaderContractTest extends BlockReaderContract {
 
   @Override
   protected BlockReader ledger(Map<Long, Bytes> blocks) {
-    blocks.forEach(log::append);
+    blocks.forEach(log::appendLater);
+    log.force();
     return log;
   }
 }

@@ -73,7 +73,8 @@ class BlockLogTest {
     byte[] block = new byte[length];
     new Random(length).nextBytes(block);
     try (BlockLog log = open()) {
-      log.append(1, Bytes.wrap(block));
+      log.appendLater(1, Bytes.wrap(block));
+      log.force();
     }
 
     assertThat(records()).containsExactly(new BlockLogRecord(1, Bytes.wrap(block), false));
@@ -120,7 +121,8 @@ class BlockLogTest {
     write(1, 2);
     int position = (int) Files.size(file());
     try (BlockLog log = open()) {
-      log.append(3, Bytes.wrap("x".repeat(5000).getBytes(StandardCharsets.US_ASCII)));
+      log.appendLater(3, Bytes.wrap("x".repeat(5000).getBytes(StandardCharsets.US_ASCII)));
+      log.force();
     }
     byte[] bytes = Files.readAllBytes(file());
     Arrays.fill(bytes, position + from, position + to, (byte) 0);
@@ -220,8 +222,10 @@ class BlockLogTest {
   void blocksBehindADamagedLengthAreFoundInALargeFile() throws IOException {
     try (BlockLog log = open()) {
       append(log, 1);
-      log.append(2, Bytes.wrap(new byte[300_000]));
-      log.append(3, Bytes.wrap(new byte[200_000]));
+      log.appendLater(2, Bytes.wrap(new byte[300_000]));
+      log.force();
+      log.appendLater(3, Bytes.wrap(new byte[200_000]));
+      log.force();
     }
     overwrite(8 + RECORD + Long.BYTES, 1_000_000);
 
@@ -344,7 +348,8 @@ class BlockLogTest {
   }
 
   private static void append(BlockLog log, long number) {
-    log.append(number, Bytes.utf8("block " + number));
+    log.appendLater(number, Bytes.utf8("block " + number));
+    log.force();
   }
 
   private void truncate(long size) throws IOException {
@@ -387,11 +392,13 @@ class BlockLogTest {
   void firstBlockIsKnownWithoutReadingTheDiskAgain(@TempDir Path directory) throws IOException {
     Path path = directory.resolve("first.log");
     try (BlockLog log = BlockLog.openLedger(path, 1, (ledger, block) -> false)) {
-      List.of(1L, 5L, 6L).forEach(number -> log.append(number, Bytes.utf8("block")));
+      List.of(1L, 5L, 6L).forEach(number -> log.appendLater(number, Bytes.utf8("block")));
+      log.force();
     }
     try (BlockLog log = BlockLog.openLedger(path, 1, (ledger, block) -> false)) {
       assertThat(log.first()).isEqualTo(5);
-      log.append(7, Bytes.utf8("block"));
+      log.appendLater(7, Bytes.utf8("block"));
+      log.force();
 
       Files.write(BlockIndex.fileOf(path), new byte[0]);
 

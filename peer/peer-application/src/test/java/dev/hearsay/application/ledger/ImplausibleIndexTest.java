@@ -38,7 +38,8 @@ final class ImplausibleIndexTest {
   void logOpensWhole(String description, int field, long value) throws IOException {
     try (BlockLog log = open()) {
       log.append(0, CONFIGURATION, true);
-      log.append(1, BLOCK);
+      log.appendLater(1, BLOCK);
+      log.force();
     }
     Path file = BlockIndex.fileOf(folder.resolve("blocks"));
     ByteBuffer index = ByteBuffer.wrap(Files.readAllBytes(file));

@@ -134,7 +134,8 @@ public final class CatchUpCommand extends BaseCommand {
   private static Run backfill(LocalNetwork network, LocalNode late, Content.Payload last)
       throws InterruptedException, NotFormedException {
     try (BlockLog log = BlockLog.open(network.blockLogOf(late.slot().name()), last.number())) {
-      log.append(last.number(), last.block());
+      log.appendLater(last.number(), last.block());
+      log.force();
     }
     LongSupplier first = () -> late.firstStored().orElse(last.number());
     return timeStart(

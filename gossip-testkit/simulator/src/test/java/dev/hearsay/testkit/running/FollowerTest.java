@@ -5,29 +5,26 @@ import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
 import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static dev.hearsay.application.acceptance.RunningNodes.heightOfItsOnlyPeer;
-import static dev.hearsay.testkit.running.Followers.follow;
+import static dev.hearsay.testkit.running.FollowedChannel.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.service.CommitService;
+import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -45,13 +42,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Commits delivered blocks of a node without a ledger, and reports the height. */
 @Timeout(300)
 @Tag("slow")
-class LedgerFollowerTest {
+class FollowerTest {
 
   private static final Load SMALL = new Load(4, 1 << 20);
 
   @AutoClose private final RunningNodes nodes = new RunningNodes();
   private final RunningNode alice = nodes.start("alice");
-  private final RecordingSink sink = new RecordingSink();
+  private final RecordingLedger stored = new RecordingLedger();
 
   @TempDir private Path folder;
 
@@ -59,7 +56,7 @@ class LedgerFollowerTest {
   @Tag("smoke")
   void heightGrowsWithBlocksAndIsPublished() {
     RunningNode bob = joinWithBob();
-    LedgerFollower ledger = follow(bob, BlockSink.counting(1));
+    FollowedChannel ledger = follow(bob);
 
     publish(alice, 1, 2, 3);
 
@@ -70,7 +67,7 @@ class LedgerFollowerTest {
   @Test
   void blockOfAForkThatCameTooEarlyIsNotCommitted() {
     RunningNode bob = joinWithBob();
-    LedgerFollower ledger = follow(bob, sink);
+    FollowedChannel ledger = follow(bob, stored);
     List<Bytes> right = nodes.chain("right", 3);
 
     done(alice.gossip(RunningNodes.block(2, nodes.chain("fork", 2).getLast())));
@@ -79,24 +76,24 @@ class LedgerFollowerTest {
     }
 
     awaitUntil(() -> ledger.height() == 4);
-    assertThat(sink.blocks).isEqualTo(right);
+    assertThat(stored.blocks).isEqualTo(right);
   }
 
   @Test
   void blocksAreCommittedInOrderWhateverTheOrderOfArrival() {
     RunningNode bob = joinWithBob();
-    LedgerFollower ledger = follow(bob, sink);
+    FollowedChannel ledger = follow(bob, stored);
 
     publish(alice, 3, 2, 5, 1, 4);
 
     awaitUntil(() -> ledger.height() == 6);
-    assertThat(sink.numbers).containsExactly(1L, 2L, 3L, 4L, 5L);
+    assertThat(stored.numbers).containsExactly(1L, 2L, 3L, 4L, 5L);
   }
 
   @Test
   void committedAndWaitingBlocksAreReportedAsEvents() {
     RunningNode bob = joinWithBob();
-    LedgerFollower ledger = follow(bob, BlockSink.counting(1));
+    FollowedChannel ledger = follow(bob);
 
     publish(alice, 1, 3);
 
@@ -120,7 +117,7 @@ class LedgerFollowerTest {
   void blocksBeforeAMissingOneAreKeptHoweverManyThereAre() {
     RunningNode bob = nodes.start("bob", ServiceSettings.defaults().withUnread(SMALL));
     nodes.joinChannel();
-    LedgerFollower ledger = follow(bob, BlockSink.counting(1));
+    FollowedChannel ledger = follow(bob);
 
     publish(alice, LongStream.rangeClosed(2, 60).toArray());
     publish(alice, 1);
@@ -130,36 +127,36 @@ class LedgerFollowerTest {
 
   /** The node closes a subscription that is not being read. */
   @Test
-  void subscriptionIsReadWhileTheSinkHangs() {
+  void subscriptionIsReadWhileTheLedgerHangs() {
     RunningNode bob = joinWithBob();
     List<Subscription<?>> opened = new CopyOnWriteArrayList<>();
-    sink.disk = new CompletableFuture<>();
-    LedgerFollower ledger = follow(recording(opened, bob), sink);
+    stored.disk = new CompletableFuture<>();
+    FollowedChannel ledger = follow(recording(opened, bob), stored);
     publish(alice, 1);
-    awaitUntil(() -> sink.numbers.size() == 1);
+    awaitUntil(() -> stored.numbers.size() == 1);
     publish(alice, 2, 3);
     awaitUntil(() -> deliveredTo(bob) == 3);
 
     bob.close();
 
     awaitUntil(() -> opened.getFirst().hasEnded());
-    sink.disk.complete(null);
+    stored.disk.complete(null);
     done(ledger.termination());
-    assertThat(sink.numbers).containsExactly(1L, 2L, 3L);
+    assertThat(stored.numbers).containsExactly(1L, 2L, 3L);
   }
 
   @Test
   void blocksThatNoPeerHasAreSkippedWithoutDelayingOtherSubscribers() {
     RunningNode bob = nodes.start("bob", ServiceSettings.defaults().withUnread(SMALL));
     nodes.joinChannel();
-    LedgerFollower ledger = follow(bob, sink);
+    FollowedChannel ledger = follow(bob, stored);
     List<Long> seen = new CopyOnWriteArrayList<>();
     bob.accept(MessageFilter.blocksOf(CHANNEL)).consume(message -> seen.add(numberOf(message)));
 
     publish(alice, LongStream.rangeClosed(50, 60).toArray());
 
     awaitUntil(() -> ledger.height() == 61);
-    assertThat(sink.numbers)
+    assertThat(stored.numbers)
         .containsExactlyElementsOf(LongStream.rangeClosed(50, 60).boxed().toList());
     awaitUntil(() -> seen.size() == 11);
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlocksSkipped.class)).isEqualTo(1);
@@ -175,17 +172,17 @@ class LedgerFollowerTest {
     publish(alice, 1, 2, 5);
     awaitUntil(() -> deliveredTo(bob) == 3);
 
-    LedgerFollower ledger = follow(bob, sink);
+    FollowedChannel ledger = follow(bob, stored);
     publish(alice, 3, 4, 6);
 
     awaitUntil(() -> ledger.height() == 7);
-    assertThat(sink.numbers).containsExactly(3L, 4L, 6L);
+    assertThat(stored.numbers).containsExactly(3L, 4L, 6L);
   }
 
   @Test
   void followerContinuesAfterLeavingAndJoining() {
     RunningNode bob = joinWithBob();
-    LedgerFollower ledger = follow(bob, sink);
+    FollowedChannel ledger = follow(bob, stored);
     publish(alice, 1, 2, 3);
     awaitUntil(() -> ledger.height() == 4);
 
@@ -195,7 +192,7 @@ class LedgerFollowerTest {
     awaitUntil(() -> heightInChannel(bob) == 4);
     publish(alice, 4);
     awaitUntil(() -> ledger.height() == 5);
-    assertThat(sink.numbers).containsExactly(1L, 2L, 3L, 4L);
+    assertThat(stored.numbers).containsExactly(1L, 2L, 3L, 4L);
   }
 
   private long deliveredTo(RunningNode node) {
@@ -205,7 +202,7 @@ class LedgerFollowerTest {
   @Test
   void publisherAddsItsOwnBlocks() {
     joinWithBob();
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
+    FollowedChannel ledger = follow(alice);
 
     ledger.add(2, Bytes.utf8("two"));
     ledger.add(1, Bytes.utf8("one"));
@@ -216,9 +213,21 @@ class LedgerFollowerTest {
   }
 
   @Test
+  void publishedBlockIsStoredOnlyIfTheNodeAcceptsIt() {
+    FollowedChannel ledger = follow(alice, stored);
+    List<Bytes> right = nodes.chain("right", 2);
+    done(ledger.publish(1, right.getFirst()));
+
+    assertThatThrownBy(() -> done(ledger.publish(2, nodes.chain("fork", 2).getLast())))
+        .isInstanceOf(ForkedBlockException.class);
+
+    assertThat(stored.blocks).containsExactly(right.getFirst());
+  }
+
+  @Test
   void severalBlocksOfAPublisherAreMadeDurableAndReportedTogether() {
     joinWithBob();
-    LedgerFollower ledger = follow(alice, sink);
+    FollowedChannel ledger = follow(alice, stored);
     // the first news, about blocks before the ledger, would make stored blocks durable, too
     awaitUntil(() -> nodes.eventsOf(alice).count(GossipEvent.BlocksWaiting.class) == 1);
     ledger.addLater(1, Bytes.utf8("one"));
@@ -229,7 +238,7 @@ class LedgerFollowerTest {
 
     ledger.force();
 
-    assertThat(sink.forced).isEqualTo(1);
+    assertThat(stored.forced).isEqualTo(1);
     assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockCommitted.class)).isEqualTo(2);
     awaitUntil(() -> heightInChannel(alice) == 3);
   }
@@ -237,13 +246,13 @@ class LedgerFollowerTest {
   @Test
   void blockLogIsResumedAfterARestart() {
     RunningNode bob = joinWithBob();
-    LedgerFollower first = follow(bob, BlockLog.open(log(), 1));
+    FollowedChannel first = follow(bob, BlockLog.open(log(), 1));
     publish(alice, 1, 2);
     awaitUntil(() -> first.height() == 3);
     first.close();
     done(first.termination());
 
-    LedgerFollower second = follow(bob, BlockLog.open(log(), 1));
+    FollowedChannel second = follow(bob, BlockLog.open(log(), 1));
     assertThat(second.height()).isEqualTo(3);
     publish(alice, 3);
 
@@ -251,13 +260,12 @@ class LedgerFollowerTest {
   }
 
   @Test
-  void blockLogIsClosedWithTheNode() {
-    LedgerFollower ledger = follow(alice, BlockLog.open(log(), 1));
+  void followerStopsWithTheNode() {
+    FollowedChannel ledger = follow(alice);
 
     alice.close();
 
-    done(ledger.termination());
-    BlockLog.open(log(), 1).close();
+    assertThat(ledger.termination()).succeedsWithin(RunningNodes.TIMEOUT);
   }
 
   @Test
@@ -265,44 +273,44 @@ class LedgerFollowerTest {
     int blocks = 200;
     BlockLog full = BlockLog.open(log(), 1);
     for (long number = 1; number <= blocks; number++) {
-      full.append(number, nodes.serializedBlock(number));
+      full.appendLater(number, nodes.serializedBlock(number));
     }
     RunningNode bob = joinWithBob();
     follow(alice, full);
 
-    LedgerFollower late = follow(bob, BlockLog.open(folder.resolve("late.log"), 1));
+    FollowedChannel late = follow(bob, BlockLog.open(folder.resolve("late.log"), 1));
 
     awaitUntil(() -> late.height() == blocks + 1);
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlocksSkipped.class)).isZero();
   }
 
   @Test
-  void failingSinkEndsTheFollowerAndNotTheNode() {
+  void failingLedgerEndsTheFollowerAndNotTheNode() {
     RunningNode bob = joinWithBob();
-    sink.capacity = 1;
-    LedgerFollower ledger = follow(bob, sink);
+    stored.capacity = 1;
+    FollowedChannel ledger = follow(bob, stored);
 
     publish(alice, 1, 2);
 
     assertThatThrownBy(() -> done(ledger.termination()))
         .isInstanceOf(UncheckedIOException.class)
         .hasMessageContaining("no space");
-    assertThat(sink.closed).isTrue();
+
     assertThat(bob.peersOfChannel(CHANNEL)).hasSize(1);
   }
 
   @Test
   void refusedBlockEndsTheLedgerAndKeepsTheBlocksBefore() {
     RunningNode bob = joinWithBob();
-    sink.refused = 3;
-    LedgerFollower ledger = follow(bob, sink);
+    stored.refused = 3;
+    FollowedChannel ledger = follow(bob, stored);
 
     publish(alice, 3, 4, 2, 1);
 
     assertThatThrownBy(() -> done(ledger.termination()))
         .isInstanceOf(RefusedBlockException.class)
         .hasMessage("block 3 is refused");
-    assertThat(sink.numbers).containsExactly(1L, 2L);
+    assertThat(stored.numbers).containsExactly(1L, 2L);
     awaitUntil(() -> heightInChannel(bob) == 3);
     assertThat(nodes.eventsOf(bob).events(GossipEvent.Rejected.class))
         .contains(
@@ -312,51 +320,27 @@ class LedgerFollowerTest {
   }
 
   @Test
-  void noBlockIsAddedAfterOneThatTheSinkRejected() {
-    sink.capacity = 1;
-    LedgerFollower ledger = follow(alice, sink);
+  void noBlockIsAddedAfterOneThatTheLedgerRejected() {
+    stored.capacity = 1;
+    FollowedChannel ledger = follow(alice, stored);
     ledger.add(1, Bytes.utf8("one"));
 
     assertThatThrownBy(() -> ledger.add(2, Bytes.utf8("two")))
         .isInstanceOf(UncheckedIOException.class);
-    sink.capacity = 10;
+    stored.capacity = 10;
     assertThatThrownBy(() -> ledger.add(3, Bytes.utf8("three")))
         .isInstanceOf(IllegalStateException.class);
 
     assertThatThrownBy(() -> done(ledger.termination())).isInstanceOf(UncheckedIOException.class);
-    assertThat(sink.numbers).containsExactly(1L);
-    assertThat(sink.closed).isTrue();
-  }
-
-  @Test
-  void rejectedConfigurationClosesTheSink() {
-    ChannelConfig empty = new ChannelConfig(ChannelId.of("empty"), 1, List.of(), List.of());
-
-    assertThatThrownBy(() -> done(LedgerFollower.join(alice, empty, sink)))
-        .isInstanceOf(IllegalArgumentException.class);
-
-    assertThat(sink.closed).isTrue();
-  }
-
-  @Test
-  void illegalChannelNameClosesSinkAndSubscription() {
-    List<Subscription<?>> opened = new CopyOnWriteArrayList<>();
-    GossipService service = recording(opened, alice);
-    ChannelConfig withoutId = new ChannelConfig(ChannelId.of("No Name"), 1, List.of(), List.of());
-
-    assertThatThrownBy(() -> LedgerFollower.join(service, withoutId, sink))
-        .isInstanceOf(IllegalArgumentException.class);
-
-    assertThat(sink.closed).isTrue();
-    assertThat(opened).singleElement().matches(Subscription::hasEnded);
+    assertThat(stored.numbers).containsExactly(1L);
   }
 
   /** A service that records the subscriptions that are opened. */
-  private static GossipService recording(List<Subscription<?>> opened, GossipService real) {
-    return (GossipService)
+  private static CommitService recording(List<Subscription<?>> opened, CommitService real) {
+    return (CommitService)
         Proxy.newProxyInstance(
-            GossipService.class.getClassLoader(),
-            new Class<?>[] {GossipService.class},
+            CommitService.class.getClassLoader(),
+            new Class<?>[] {CommitService.class},
             (proxy, method, arguments) -> {
               try {
                 Object result = method.invoke(real, arguments);
@@ -392,46 +376,5 @@ class LedgerFollowerTest {
 
   private Path log() {
     return folder.resolve("blocks.log");
-  }
-
-  /** Records the numbers of blocks, up to its capacity. */
-  private static final class RecordingSink implements BlockSink {
-    private final List<Long> numbers = new CopyOnWriteArrayList<>();
-    private final List<Bytes> blocks = new CopyOnWriteArrayList<>();
-    private CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
-    private int capacity = Integer.MAX_VALUE;
-    private long refused;
-    private volatile boolean closed;
-    private int forced;
-    private long height = 1;
-
-    @Override
-    public long height() {
-      return height;
-    }
-
-    @Override
-    public void append(long number, Bytes block) {
-      if (numbers.size() >= capacity) {
-        throw new UncheckedIOException(new IOException("no space left"));
-      }
-      if (number == refused) {
-        throw new RefusedBlockException("block " + number + " is refused");
-      }
-      numbers.add(number);
-      blocks.add(block);
-      height = number + 1;
-      disk.join();
-    }
-
-    @Override
-    public void force() {
-      forced++;
-    }
-
-    @Override
-    public void close() {
-      closed = true;
-    }
   }
 }

@@ -10,11 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.acceptance.RunningNodes;
-import dev.hearsay.application.delivery.ElectedDelivery;
-import dev.hearsay.application.delivery.OrdererDelivery;
+import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
@@ -22,6 +19,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;
@@ -40,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes of one organization elect the one that fetches blocks from orderers. */
 @Timeout(300)
 @Tag("slow")
-class ElectedDeliveryTest {
+class ElectedLeaderTest {
 
   private static final Duration GIVE_UP = Duration.ofMillis(200);
   private static final DeliverySettings SHORT_TIMEOUTS =
@@ -72,30 +70,28 @@ class ElectedDeliveryTest {
   /** A node that takes part in the election. */
   private final class Candidate implements AutoCloseable {
     private final RunningNode node;
-    private final LedgerFollower ledger;
-    private final OrdererDelivery delivery;
-    private final ElectedDelivery elected;
+    private final FollowedChannel ledger;
 
     Candidate(RunningNode node, MemoryOrderer reachable) {
-      this(node, BlockSink.counting(1), reachable, true, QUICK);
+      this(node, new RecordingLedger(), reachable, true, QUICK);
     }
 
     Candidate(
         RunningNode node,
-        BlockSink sink,
+        Ledger stored,
         MemoryOrderer reachable,
         boolean gossipsBlocks,
         ElectionSettings times) {
       this.node = node;
-      this.ledger = done(LedgerFollower.join(node, config(1), sink));
+      this.ledger = FollowedChannel.follow(node, stored);
       // A pause of the machine must not make a leader give up on a working orderer.
       DeliverySettings settings =
           reachable.equals(broken) ? SHORT_TIMEOUTS : DeliverySettings.defaults();
-      this.delivery =
-          new OrdererDelivery(
-              node, nodes.cryptoOf(node), orderers.newClient(), settings, gossipsBlocks);
-      this.elected = new ElectedDelivery(node, delivery, times);
-      elected.start(ledger, () -> orderers.configuration(reachable));
+      ledger.fetchIfElected(
+          new ChannelDelivery.Source(
+              nodes.cryptoOf(node), orderers::newClient, settings, gossipsBlocks),
+          () -> orderers.configuration(reachable),
+          times);
       candidates.add(this);
     }
 
@@ -109,13 +105,12 @@ class ElectedDeliveryTest {
     }
 
     boolean fetches() {
-      return !delivery.views().isEmpty();
+      return ledger.delivery().isPresent();
     }
 
     @Override
     public void close() {
-      elected.close();
-      delivery.close();
+      ledger.close();
       node.close();
     }
   }
@@ -206,7 +201,7 @@ class ElectedDeliveryTest {
     List<Candidate> others =
         started.stream()
             .skip(1)
-            .map(node -> new Candidate(node, BlockSink.counting(1), orderer, true, SLOW))
+            .map(node -> new Candidate(node, new RecordingLedger(), orderer, true, SLOW))
             .toList();
 
     await()

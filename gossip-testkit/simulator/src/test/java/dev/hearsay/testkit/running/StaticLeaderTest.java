@@ -6,16 +6,14 @@ import static dev.hearsay.application.acceptance.RunningNodes.TIMEOUT;
 import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static dev.hearsay.application.acceptance.RunningNodes.heightOfItsOnlyPeer;
-import static dev.hearsay.testkit.running.Followers.follow;
+import static dev.hearsay.testkit.running.FollowedChannel.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.acceptance.RunningNodes;
-import dev.hearsay.application.delivery.OrdererDelivery;
+import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.BlockSink;
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliverySettings;
@@ -45,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with threads of its own gets its blocks from orderers. */
 @Timeout(300)
 @Tag("slow")
-class OrdererDeliveryTest {
+class StaticLeaderTest {
 
   private static final DeliverySettings SHORT_TIMEOUTS =
       new DeliverySettings(
@@ -76,31 +74,29 @@ class OrdererDeliveryTest {
     }
   }
 
-  private OrdererDelivery delivery(RunningNode node, boolean gossipsBlocks) {
-    return new OrdererDelivery(
-        node, nodes.cryptoOf(node), orderers.newClient(), SHORT_TIMEOUTS, gossipsBlocks);
+  private ChannelDelivery.Source source(boolean gossipsBlocks) {
+    return new ChannelDelivery.Source(
+        nodes.cryptoOf(alice), orderers::newClient, SHORT_TIMEOUTS, gossipsBlocks);
   }
 
   @Test
   @Tag("smoke")
   void ledgerGetsOldAndNewBlocksInOrder() {
-    LedgerFollower ledger = follow(alice, BlockLog.open(folder.resolve("blocks"), 1));
+    FollowedChannel ledger = follow(alice, BlockLog.open(folder.resolve("blocks"), 1));
     order(200);
 
-    try (OrdererDelivery delivery = delivery(alice, false)) {
-      delivery.start(ledger, () -> configured);
-      awaitUntil(() -> ledger.height() == 201);
-      order(1);
-      awaitUntil(() -> ledger.height() == 202);
+    ledger.fetch(source(false), () -> configured);
+    awaitUntil(() -> ledger.height() == 201);
+    order(1);
+    awaitUntil(() -> ledger.height() == 202);
 
-      await()
-          .atMost(TIMEOUT)
-          .untilAsserted(() ->
-              assertThat(delivery.views())
-                  .singleElement()
-                  .satisfies(view -> assertThat(view.orderer()).isEqualTo(first.endpoint()))
-                  .satisfies(view -> assertThat(view.blocks()).isEqualTo(201)));
-    }
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(ledger.delivery())
+                .get()
+                .satisfies(view -> assertThat(view.orderer()).isEqualTo(first.endpoint()))
+                .satisfies(view -> assertThat(view.blocks()).isEqualTo(201)));
     ledger.close();
     done(ledger.termination());
     try (BlockLog log = BlockLog.open(folder.resolve("blocks"), 1)) {
@@ -127,13 +123,14 @@ class OrdererDeliveryTest {
                 OrdererClient.class.getClassLoader(),
                 new Class<?>[] {OrdererClient.class},
                 handler);
-    OrdererDelivery delivery =
-        new OrdererDelivery(
-            alice, nodes.cryptoOf(alice), client, DeliverySettings.defaults(), false);
-    delivery.start(follow(alice, BlockSink.counting(1)), () -> configured);
+    FollowedChannel ledger = follow(alice);
+    ledger.fetch(
+        new ChannelDelivery.Source(
+            nodes.cryptoOf(alice), () -> client, DeliverySettings.defaults(), false),
+        () -> configured);
     awaitUntil(() -> calls.contains("deliver"));
 
-    assertThatThrownBy(delivery::close).hasRootCauseMessage("planted");
+    assertThatThrownBy(ledger::stopFetching).hasRootCauseMessage("planted");
 
     assertThat(calls).contains("close");
   }
@@ -142,15 +139,13 @@ class OrdererDeliveryTest {
   void leaderWithBlockGossipPublishesWhatItFetches() {
     RunningNode bob = nodes.start("bob");
     nodes.joinChannel();
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
-    LedgerFollower other = follow(bob, BlockSink.counting(1));
+    FollowedChannel ledger = follow(alice);
+    FollowedChannel other = follow(bob);
 
-    try (OrdererDelivery delivery = delivery(alice, true)) {
-      delivery.start(ledger, () -> configured);
-      order(10);
+    ledger.fetch(source(true), () -> configured);
+    order(10);
 
-      awaitUntil(() -> other.height() == 11);
-    }
+    awaitUntil(() -> other.height() == 11);
     assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockDelivered.class)).isEqualTo(10);
   }
 
@@ -159,113 +154,98 @@ class OrdererDeliveryTest {
     RunningNode bob = nodes.start("bob");
     nodes.joinChannel();
     StrictPeer strict = new StrictPeer(bob);
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
+    FollowedChannel ledger = follow(alice);
     awaitUntil(() -> heightOfItsOnlyPeer(alice) == 1);
     order(300);
 
-    try (OrdererDelivery delivery = delivery(alice, true)) {
-      delivery.start(ledger, () -> configured);
-      awaitUntil(() -> strict.height() > 280 || strict.refused() > 0);
-    }
+    ledger.fetch(source(true), () -> configured);
+    awaitUntil(() -> strict.height() > 280 || strict.refused() > 0);
 
     assertThat(strict.refused()).isZero();
   }
 
   @Test
   void blockThatDoesNotContinueTheLedgerIsNotStored() {
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
+    FollowedChannel ledger = follow(alice);
     List<Bytes> fork = nodes.chain("fork", 5);
     MemoryOrderer liar = orderers.add("liar");
     order(5);
     liar.forge(block -> chain.indexOf(block) == 3 ? fork.get(3) : block);
 
-    try (OrdererDelivery delivery = delivery(alice, false)) {
-      delivery.start(ledger, () -> orderers.configuration(liar));
+    ledger.fetch(source(false), () -> orderers.configuration(liar));
 
-      awaitUntil(() -> ends(delivery, DeliveryEnd.INVALID_BLOCK) > 0);
-      assertThat(ledger.height()).isEqualTo(4);
+    awaitUntil(() -> ends(ledger, DeliveryEnd.INVALID_BLOCK) > 0);
+    assertThat(ledger.height()).isEqualTo(4);
 
-      liar.recover();
-      awaitUntil(() -> ledger.height() == 6);
-    }
+    liar.recover();
+    awaitUntil(() -> ledger.height() == 6);
   }
 
-  private static long ends(OrdererDelivery delivery, DeliveryEnd cause) {
-    return delivery.views().getFirst().ends().getOrDefault(cause, 0L);
+  private static long ends(FollowedChannel ledger, DeliveryEnd cause) {
+    return ledger.delivery().orElseThrow().ends().getOrDefault(cause, 0L);
   }
 
   @Test
   void blocksOfOtherPeersAreNotStoredTwice() {
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
+    FollowedChannel ledger = follow(alice);
     order(2);
-    try (OrdererDelivery delivery = delivery(alice, false)) {
-      delivery.start(ledger, () -> configured);
-      awaitUntil(() -> ledger.height() == 3);
+    ledger.fetch(source(false), () -> configured);
+    awaitUntil(() -> ledger.height() == 3);
 
-      ledger.add(3, chain.get(2));
-      ledger.add(4, chain.get(3));
-      order(5);
+    ledger.add(3, chain.get(2));
+    ledger.add(4, chain.get(3));
+    order(5);
 
-      awaitUntil(() -> ledger.height() == 8);
-      ledger.force();
-      assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockCommitted.class)).isEqualTo(7);
-    }
+    awaitUntil(() -> ledger.height() == 8);
+    ledger.force();
+    assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockCommitted.class)).isEqualTo(7);
   }
 
   @Test
   void dynamicLeaderIsToldThatNoOrdererCanBeReached() {
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
-    CompletableFuture<Integer> gaveUp = new CompletableFuture<>();
+    FollowedChannel ledger = follow(alice);
+    CompletableFuture<Boolean> gaveUp = new CompletableFuture<>();
     first.fail(DeliveryEnd.SERVICE_UNAVAILABLE);
 
-    try (OrdererDelivery delivery = delivery(alice, false)) {
-      delivery.startUntilGivenUp(
-          ledger, () -> configured, () -> gaveUp.complete(delivery.views().size()));
+    ledger.fetchUntilGivenUp(
+        source(false), () -> configured, () -> gaveUp.complete(ledger.delivery().isPresent()));
 
-      assertThat(done(gaveUp)).isZero();
+    assertThat(done(gaveUp)).isFalse();
 
-      first.recover();
-      order(1);
-      delivery.start(ledger, () -> configured);
-      awaitUntil(() -> ledger.height() == 2);
-    }
+    first.recover();
+    order(1);
+    ledger.fetch(source(false), () -> configured);
+    awaitUntil(() -> ledger.height() == 2);
   }
 
   @Test
   void stoppedDeliveryAddsNoMoreBlocksAndCanStartAgain() {
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
-    try (OrdererDelivery delivery = delivery(alice, false)) {
-      delivery.start(ledger, () -> configured);
-      assertThatThrownBy(() -> delivery.start(ledger, () -> configured))
-          .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("already");
-      order(1);
-      awaitUntil(() -> ledger.height() == 2);
+    FollowedChannel ledger = follow(alice);
+    ledger.fetch(source(false), () -> configured);
 
-      delivery.stop(CHANNEL);
-      delivery.stop(CHANNEL);
-      order(1);
-      assertThat(delivery.views()).isEmpty();
-      assertThat(ledger.height()).isEqualTo(2);
+    order(1);
+    awaitUntil(() -> ledger.height() == 2);
 
-      delivery.start(ledger, () -> configured);
-      awaitUntil(() -> ledger.height() == 3);
-    }
+    ledger.stopFetching();
+    order(1);
+    assertThat(ledger.delivery()).isEmpty();
+    assertThat(ledger.height()).isEqualTo(2);
+
+    ledger.fetch(source(false), () -> configured);
+    awaitUntil(() -> ledger.height() == 3);
   }
 
   @Test
   void errorOnTheDeliveryThreadFailsTheLedger() {
-    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
+    FollowedChannel ledger = follow(alice);
     Error error = new OutOfMemoryError("planted");
 
-    try (OrdererDelivery delivery = delivery(alice, false)) {
-      delivery.start(
-          ledger,
-          () -> {
-            throw error;
-          });
+    ledger.fetch(
+        source(false),
+        () -> {
+          throw error;
+        });
 
-      assertThat(ledger.termination()).failsWithin(TIMEOUT).withThrowableThat().withCause(error);
-    }
+    assertThat(ledger.termination()).failsWithin(TIMEOUT).withThrowableThat().withCause(error);
   }
 }
