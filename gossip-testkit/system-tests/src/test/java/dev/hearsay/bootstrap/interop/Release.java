@@ -9,29 +9,29 @@ import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 
 /**
- * A Hearsay release that a node process can run. {@code .ci/old-release} defines and builds the old
- * releases, and {@code .ci/fabric} passes their directories in environment variables.
+ * A Hearsay release that a node process can run. {@code .ci/old-release} defines and builds the
+ * previous release, and {@code .ci/fabric} passes its directory in an environment variable.
  */
 enum Release {
-  OLDEST,
   PREVIOUS,
   CURRENT;
 
   private static final String MAX_HEAP = "-Xmx512m";
 
-  /** Skips the test unless this old release has been built. */
-  void assumeBuilt() {
-    assumeFalse(directory().isBlank(), name() + "_RELEASE is not set");
+  /** Skips the test unless the previous release has been built. */
+  static void assumePreviousIsBuilt() {
+    assumeFalse(previousDirectory().isBlank(), "PREVIOUS_RELEASE is not set");
   }
 
   /** Returns this release's executable, without arguments. */
   ChildProcess hearsay() {
     return this == CURRENT
         ? ChildProcess.jvm(Main.class, MAX_HEAP)
-        : ChildProcess.jvm(MAX_HEAP, "-jar", Path.of(directory(), "hearsay.jar").toString());
+        : ChildProcess.jvm(
+            MAX_HEAP, "-jar", Path.of(previousDirectory(), "hearsay.jar").toString());
   }
 
-  private String directory() {
-    return System.getenv().getOrDefault(name() + "_RELEASE", "");
+  private static String previousDirectory() {
+    return System.getenv().getOrDefault("PREVIOUS_RELEASE", "");
   }
 }

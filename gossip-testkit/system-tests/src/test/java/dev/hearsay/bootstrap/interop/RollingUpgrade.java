@@ -18,11 +18,12 @@ import java.util.Objects;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Starts node processes on an old release, upgrades them one at a time, and rolls the first node
- * back. A node keeps its configuration and its data directory, and misses blocks while it is down.
+ * Starts node processes on the previous release, upgrades them one at a time, and rolls the first
+ * node back. A node keeps its configuration and its data directory, and misses blocks while it is
+ * down.
  *
- * <p>All other nodes run the old release when the first node is upgraded, and the current release
- * when it is rolled back. Nodes therefore catch up across releases in both directions.
+ * <p>All other nodes run the previous release when the first node is upgraded, and the current
+ * release when it is rolled back. Nodes therefore catch up across releases in both directions.
  */
 final class RollingUpgrade implements AutoCloseable {
   static final int NODES = 3;
@@ -62,13 +63,13 @@ final class RollingUpgrade implements AutoCloseable {
     this.settings = Map.copyOf(settings);
   }
 
-  void run(Release old, Traffic traffic) throws InterruptedException {
-    nodes.forEach(node -> start(node, old));
-    checkStep("all nodes run " + old, traffic);
+  void run(Traffic traffic) throws InterruptedException {
+    nodes.forEach(node -> start(node, Release.PREVIOUS));
+    checkStep("all nodes run " + Release.PREVIOUS, traffic);
     for (HearsayPeer node : nodes) {
       restart(node, Release.CURRENT, traffic);
     }
-    restart(nodes.getFirst(), old, traffic);
+    restart(nodes.getFirst(), Release.PREVIOUS, traffic);
   }
 
   private void start(HearsayPeer node, Release release) {

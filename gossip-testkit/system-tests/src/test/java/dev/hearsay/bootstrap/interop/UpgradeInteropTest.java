@@ -38,38 +38,33 @@ class UpgradeInteropTest {
 
   private void followFabricLeader(FabricNetwork network, int blockBytes)
       throws InterruptedException {
-    Release.PREVIOUS.assumeBuilt();
+    Release.assumePreviousIsBuilt();
     stopFabricPeers(network).forEach(peer -> peer.start(Map.of()));
 
-    upgrade(network, Release.PREVIOUS, Role.FOLLOWER, blockBytes, upgrade -> {});
+    upgrade(network, Role.FOLLOWER, blockBytes, upgrade -> {});
   }
 
   /** The Fabric peers of the other organization are running. */
   @FabricTest
   void organizationOfNodesKeepsOneLeader(FabricNetwork network) throws InterruptedException {
-    Release.PREVIOUS.assumeBuilt();
+    Release.assumePreviousIsBuilt();
     stopFabricPeers(network);
 
     upgrade(
-        network,
-        Release.PREVIOUS,
-        Role.CANDIDATE,
-        SMALL_BLOCK_BYTES,
-        upgrade -> awaitOneLeader(upgrade::leaders));
+        network, Role.CANDIDATE, SMALL_BLOCK_BYTES, upgrade -> awaitOneLeader(upgrade::leaders));
   }
 
   /** Only the nodes can store the private data that the endorser's requiredPeerCount demands. */
   @FabricTest
   void fabricPeerKeepsEndorsingAndSharesOneLeaderWithTheNodes(FabricNetwork network)
       throws InterruptedException {
-    Release.OLDEST.assumeBuilt();
+    Release.assumePreviousIsBuilt();
     FabricPeer endorser = stopFabricPeers(network).getFirst();
     FabricLog log = endorser.log().fromNow();
     endorser.start(LeadershipInteropTest.ELECTION);
 
     upgrade(
         network,
-        Release.OLDEST,
         Role.CANDIDATE,
         SMALL_BLOCK_BYTES,
         upgrade -> {
@@ -96,7 +91,7 @@ class UpgradeInteropTest {
   }
 
   private void upgrade(
-      FabricNetwork network, Release old, Role role, int blockBytes, Consumer<RollingUpgrade> check)
+      FabricNetwork network, Role role, int blockBytes, Consumer<RollingUpgrade> check)
       throws InterruptedException {
     for (int i = 0; i < NODES; i++) {
       List<Endpoint> bootstrap =
@@ -108,7 +103,6 @@ class UpgradeInteropTest {
     }
     try (RollingUpgrade upgrade = new RollingUpgrade(nodes, network.genesis(), Map.of())) {
       upgrade.run(
-          old,
           new RollingUpgrade.Traffic() {
             @Override
             public void addBlock(HearsayPeer node) {

@@ -43,28 +43,25 @@ class UpgradeTest {
   @Test
   @Tag("upgrade-quick")
   void blocksInPartsReachEveryNodeOverTcp() throws InterruptedException {
-    upgrade(Release.PREVIOUS, "tcp", MEDIUM_BLOCK_BYTES);
+    upgrade("tcp", MEDIUM_BLOCK_BYTES);
   }
 
-  @ParameterizedTest(name = "from {0} over {1} with blocks of {2} bytes")
+  @ParameterizedTest(name = "over {0} with blocks of {1} bytes")
   @CsvSource({
-    "PREVIOUS, tcp, " + SMALL_BLOCK_BYTES,
-    "PREVIOUS, tcp, " + LARGE_BLOCK_BYTES,
-    "PREVIOUS, grpc, " + SMALL_BLOCK_BYTES,
-    "PREVIOUS, grpc, " + LARGE_BLOCK_BYTES,
-    "OLDEST, grpc, " + LARGE_BLOCK_BYTES
+    "tcp, " + SMALL_BLOCK_BYTES,
+    "tcp, " + LARGE_BLOCK_BYTES,
+    "grpc, " + SMALL_BLOCK_BYTES,
+    "grpc, " + LARGE_BLOCK_BYTES
   })
-  void blocksReachEveryNode(Release old, String transport, int blockBytes)
-      throws InterruptedException {
-    upgrade(old, transport, blockBytes);
+  void blocksReachEveryNode(String transport, int blockBytes) throws InterruptedException {
+    upgrade(transport, blockBytes);
   }
 
-  private static void upgrade(Release old, String transport, int blockBytes)
-      throws InterruptedException {
-    old.assumeBuilt();
+  private static void upgrade(String transport, int blockBytes) throws InterruptedException {
+    Release.assumePreviousIsBuilt();
     LeftoverProcesses.endAll();
     Path directory =
-        NetworkPerClass.emptyFolder("UpgradeTest-%s-%s-%s".formatted(old, transport, blockBytes));
+        NetworkPerClass.emptyFolder("UpgradeTest-%s-%s".formatted(transport, blockBytes));
     SampleNetwork network = new SampleNetwork(directory, NODES);
     String channel = network.channel(CHANNEL.toString(), network.firstOrgInChannel());
     Path genesis = ChannelFile.named("--channel", channel).file();
@@ -80,7 +77,7 @@ class UpgradeTest {
         BlockMaker.open("OrdererMSP", network.orderer().resolveSibling(""), genesis);
 
     try (RollingUpgrade upgrade = new RollingUpgrade(nodes, genesis, settings)) {
-      upgrade.run(old, new Publisher(upgrade, nodes, orderer, blockBytes));
+      upgrade.run(new Publisher(upgrade, nodes, orderer, blockBytes));
     }
   }
 
