@@ -18,8 +18,7 @@
   <packaging>pom</packaging>
 
   <properties>
-    <micrometer.version>1.18.0</micrometer.version>
-    <!-- No other artifact depends on the archive. -->
+    <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -39,12 +38,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>bootstrap</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
     </dependency>
     <dependency>
@@ -54,11 +47,6 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-websocket</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-      <version>${micrometer.version}</version>
     </dependency>
   </dependencies>
 
@@ -73,13 +61,8 @@
           <settingsFile>settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <mavenOpts>-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
-          <!-- Declaring a relocation as a dependency would install only the artifact that it points to. -->
-          <extraArtifacts>
-            <extraArtifact>dev.hearsay:bootstrap:${project.version}:pom</extraArtifact>
-          </extraArtifacts>
           <projectsDirectory>../..</projectsDirectory>
           <pomIncludes>
-            <pomInclude>dist/embedder/program/pom.xml</pomInclude>
             <pomInclude>dist/embedder/versions/pom.xml</pomInclude>
             <pomInclude>dist/course/pom.xml</pomInclude>
             <pomInclude>docs/examples/*/pom.xml</pomInclude>
@@ -91,7 +74,6 @@
           <!-- The projects to copy. Otherwise, the plugin follows each ../pom.xml and copies the whole checkout, which
                fails if another module's build deletes a file in the meantime. -->
           <collectedProjects>
-            <collectedProject>dist/embedder/program/pom.xml</collectedProject>
             <collectedProject>dist/embedder/versions/pom.xml</collectedProject>
             <collectedProject>dist/course/pom.xml</collectedProject>
             <collectedProject>docs/examples/embedded-node/pom.xml</collectedProject>
