@@ -11,13 +11,12 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <!-- The artifact named gossip-application also supplies the peer. See dist/application. -->
-  <artifactId>gossip-service</artifactId>
-  <name>Hearsay :: gossip-service</name>
+  <artifactId>gossip-application</artifactId>
+  <name>Hearsay :: gossip-application</name>
   <description>The gossip service: its API, and the node that connects and drives the domain components</description>
 
   <properties>
-    <module.name>gossip.service</module.name>
+    <module.name>gossip.application</module.name>
   </properties>
 
   <dependencies>

@@ -71,7 +71,7 @@
     <dependency>
       <!-- The fixture that runs nodes on their own threads -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
     </dependency>

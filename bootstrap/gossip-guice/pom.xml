@@ -25,7 +25,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

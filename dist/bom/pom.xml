@@ -63,11 +63,6 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
-        <artifactId>gossip-service</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
         <artifactId>peer-application</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -37,13 +37,13 @@
       <artifactId>gossip-testkit-memory</artifactId>
     </dependency>
     <dependency>
-      <!-- Not used by this module. Applications rely on getting it transitively. -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-application</artifactId>
+      <artifactId>gossip-testkit-contracts</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-contracts</artifactId>
+      <artifactId>adapter-recording</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -79,7 +79,7 @@
     <dependency>
       <!-- The fixture that runs nodes on their own threads -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -34,16 +34,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-service</artifactId>
+      <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>peer-application</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Not used by this module. Applications rely on getting it transitively. -->
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

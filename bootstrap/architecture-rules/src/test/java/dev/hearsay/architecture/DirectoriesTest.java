@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -90,14 +91,12 @@ class DirectoriesTest {
         poms.put(pom, directory);
       }
     }
-    // This artifact only stands for its parts, the outermost of which is the peer.
-    directories.put("gossip-application", "peer");
     List<Dependency> found = new ArrayList<>();
     for (Map.Entry<Document, String> pom : poms.entrySet()) {
       NodeList used = (NodeList) xpath.evaluate(DEPENDENCIES, pom.getKey(), XPathConstants.NODESET);
       for (int i = 0; i < used.getLength(); i++) {
-        // The relocations are too deep in dist for the search above.
-        String to = directories.getOrDefault(xpath.evaluate("artifactId", used.item(i)), "dist");
+        String artifact = xpath.evaluate("artifactId", used.item(i));
+        String to = Objects.requireNonNull(directories.get(artifact), artifact);
         boolean isForTests = xpath.evaluate("scope", used.item(i)).equals("test");
         found.add(new Dependency(pom.getValue(), to, isForTests));
       }
