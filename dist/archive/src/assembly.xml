@@ -45,6 +45,10 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../../CHANGELOG.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../../SECURITY.md</source>
       <fileMode>0644</fileMode>
     </file>
