@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,7 +32,7 @@ public final class Promises {
   private static final String SEPARATOR = ": ";
 
   private final Path file;
-  private final SortedMap<String, String> recorded = new TreeMap<>();
+  private final NavigableMap<String, String> recorded = new TreeMap<>();
 
   Promises(Path file) throws IOException {
     this.file = file;
@@ -70,7 +71,7 @@ public final class Promises {
   /** Fails if an entry has changed or disappeared. Otherwise, records or reports the additions. */
   public void assertKeptBy(Map<String, String> current) throws IOException {
     assertThat(broken(current)).as("%s lists what users rely on", file.getFileName()).isEmpty();
-    SortedMap<String, String> added = new TreeMap<>(current);
+    NavigableMap<String, String> added = new TreeMap<>(current);
     added.keySet().removeAll(recorded.keySet());
     if (System.getProperty(RECORD) != null) {
       record(current);
