@@ -291,17 +291,6 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
   }
 
   /**
-   * Resets the peer and link gauges after a node has stopped, so that another node can reuse these
-   * metrics. Counters keep their values.
-   */
-  public void onNodeEnded() {
-    links.set(0);
-    identities.set(0);
-    members.clear();
-    channelPeers.clear();
-  }
-
-  /**
    * Sets the channels that make no progress. Such a channel keeps reporting its height even if the
    * node has left it, so that the lag remains visible. Calls must not be concurrent.
    */

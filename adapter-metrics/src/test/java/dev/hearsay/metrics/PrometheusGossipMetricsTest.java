@@ -112,20 +112,6 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
   }
 
   @Test
-  void nextNodeBeginsWithoutTheMembersOfTheLastOne() {
-    metrics.on(new MemberAlive(PEER, ENDPOINT, AliveCause.LEARNED));
-    metrics.on(new MemberDead(GossipEvents.peer(2), ENDPOINT, DeathCause.REPORTED));
-    metrics.on(new GossipEvent.MessageSent(PEER, Lane.BLOCKS, 1_000));
-
-    metrics.onNodeEnded();
-
-    assertMembers(0, 0);
-    assertThat(value("gossip_comm_messages_sent")).isEqualTo(1);
-    metrics.on(new MemberAlive(PEER, ENDPOINT, AliveCause.LEARNED));
-    assertMembers(1, 0);
-  }
-
-  @Test
   void memberIsCountedInOneStateOnly() {
     metrics.on(new MemberAlive(PEER, ENDPOINT, AliveCause.LEARNED));
     metrics.on(new MemberAlive(GossipEvents.peer(2), ENDPOINT, AliveCause.LEARNED));

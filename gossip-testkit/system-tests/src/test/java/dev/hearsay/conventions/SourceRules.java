@@ -109,8 +109,6 @@ final class SourceRules {
     Set<String> names = new HashSet<>();
     return tree.production().stream()
         .filter(file -> tree.text(file).lines().anyMatch(line -> line.startsWith("public ")))
-        // A type that has moved leaves a deprecated type behind for compiled plugins.
-        .filter(file -> tree.text(file).lines().noneMatch("@Deprecated"::equals))
         .map(file -> file.getFileName().toString().replace(".java", ""))
         .filter(name -> !names.add(name))
         .collect(Collectors.toCollection(TreeSet::new));
