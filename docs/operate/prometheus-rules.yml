@@ -122,7 +122,7 @@ groups:
           runbook: docs/howto/operate.md#hearsaycannotverify
 
       - alert: HearsayCertificateEnds
-        # cert-manager renews a certificate when a third of its lifetime remains. Older nodes report no lifetime.
+        # cert-manager renews a certificate when a third of its lifetime remains.
         expr: >-
           gossip_certificate_remaining_seconds < 7 * 86400
           unless gossip_certificate_remaining_seconds >= gossip_certificate_lifetime_seconds / 4
