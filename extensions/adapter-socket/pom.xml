@@ -41,6 +41,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-proto</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The network fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
