@@ -35,6 +35,9 @@ public final class SerializedBlocks {
    */
   private static final int OTHER_METADATA = 4;
 
+  /** The index of the metadata entry that Fabric calls the transactions filter. */
+  private static final int VALIDITY_FLAGS = 2;
+
   private SerializedBlocks() {}
 
   /** Encodes a new block. */
@@ -83,6 +86,27 @@ public final class SerializedBlocks {
       return transactions(serialized);
     } catch (InvalidProtocolBufferException malformed) {
       return List.of();
+    }
+  }
+
+  /**
+   * Returns a block with an empty list of validity flags, as an orderer creates it. Zeros would
+   * mean that the transactions are valid. A block that has no flags is not copied.
+   *
+   * @throws IllegalArgumentException if the bytes are not a block
+   */
+  public static Bytes withoutValidityFlags(Bytes serialized) {
+    try {
+      Block block = parse(serialized);
+      List<ByteString> metadata = block.getMetadata().getMetadataList();
+      if (metadata.size() <= VALIDITY_FLAGS || metadata.get(VALIDITY_FLAGS).isEmpty()) {
+        return serialized;
+      }
+      Block.Builder cleared = block.toBuilder();
+      cleared.getMetadataBuilder().setMetadata(VALIDITY_FLAGS, ByteString.EMPTY);
+      return Bytes.wrap(cleared.build().toByteArray());
+    } catch (InvalidProtocolBufferException malformed) {
+      throw new IllegalArgumentException("not a block", malformed);
     }
   }
 

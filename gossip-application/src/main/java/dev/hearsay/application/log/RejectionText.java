@@ -6,7 +6,7 @@ import dev.hearsay.domain.message.Rejection;
 
 /**
  * Describes a rejection for the operator: received data was rejected, a message was not sent, a
- * connection was not established, or the application cannot keep up.
+ * connection was not established, a block is missing, or the application cannot keep up.
  */
 final class RejectionText {
 
@@ -19,6 +19,7 @@ final class RejectionText {
   private static String effect(Rejection reason) {
     return switch (reason) {
       case SUBSCRIBER_FULL -> "the application cannot keep up with";
+      case WAITING_FOR_BLOCK -> "no room for later blocks from";
       case LANE_FULL, NO_ROUTE, UNREACHABLE, TOO_MANY_PENDING_ACKS -> "not sent to";
       case HANDSHAKE_EXPECTED,
           HANDSHAKE_TIMEOUT,

@@ -124,8 +124,8 @@ final class CommandHandler {
       case Command.Contact(var seed) -> discovery.contact(seed, now);
       case Command.UpdateMetadata(var metadata) -> discovery.updateMetadata(metadata, now);
       case Command.LimitStoredBlocks(long maxBytes) -> channels.limitStoredBlocks(maxBytes, now);
-      case Command.RequireEveryBlock(var channel, boolean required) ->
-          channels.requireEveryBlock(channel, required);
+      case Command.RequireEveryBlock(var channel, var required) ->
+          channels.require(channel, required);
     }
   }
 

@@ -221,7 +221,8 @@ public final class GossipNode implements DrivenNode {
       case Input.IdentityPullDue(var timer) -> components.certStore.timer(timer, now);
       case Input.ChannelDue(var timer) -> components.channels.timer(timer, now);
       case Input.IntroductionDue again -> publishIdentity();
-      case Input.SubscriberDue(long subscription) -> components.subscribers.due(subscription);
+      case Input.SubscriberDue(long subscription) ->
+          components.subscribers.due(subscription, components.channels::awaitedBlock);
       case Input.PushDue(var buffer) -> components.push.due(buffer, now);
       case Input.StopDue ignored -> stop.stopNow(now);
     }

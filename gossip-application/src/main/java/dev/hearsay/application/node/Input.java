@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.channel.ChannelTimer;
 import dev.hearsay.domain.compression.CompressionQueue;
@@ -295,8 +296,16 @@ public sealed interface Input {
     /** Sets whether Fabric's service discovery lists this node. */
     record ListInServiceDiscovery(boolean listed) implements Command {}
 
-    /** Sets whether a channel waits for missing blocks indefinitely instead of skipping them. */
-    record RequireEveryBlock(ChannelId channel, boolean required) implements Immediate {}
+    /** Sets which missing blocks a channel waits for indefinitely instead of skipping them. */
+    record RequireEveryBlock(ChannelId channel, RequiredBlocks required) implements Immediate {
+      /** Creates the command for a channel that either has a ledger or may skip any block. */
+      public RequireEveryBlock(ChannelId channel, boolean hasLedger) {
+        this(channel, hasLedger ? RequiredBlocks.ALL : RequiredBlocks.NONE);
+      }
+    }
+
+    /** Reports that the node gets a channel's blocks from an orderer. */
+    record OrdererDelivers(ChannelId channel) implements OfPeer {}
 
     /**
      * Gossips a message from this node. The message is already encoded, and signed if its content

@@ -5,6 +5,7 @@ package dev.hearsay.application.node;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.discovery.Discovery;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.time.Now;
 
@@ -34,6 +35,7 @@ final class PeerCommands {
 
   void handle(long ticket, Command.OfPeer command, Now now) {
     switch (command) {
+      case Command.OrdererDelivers(var channel) -> ordererDelivers(ticket, channel);
       case Command.StandBy ignored -> standBy(ticket);
       case Command.WatchLeader(var channel, var leader) -> leaders.watch(ticket, channel, leader);
       case Command.InspectSupply block -> outputs.reply(ticket, supplyOf(block, now));
@@ -44,6 +46,11 @@ final class PeerCommands {
 
   private void standBy(long ticket) {
     discovery.advertise(HeartbeatFlags.STANDS_BY);
+    outputs.done(ticket);
+  }
+
+  private void ordererDelivers(long ticket, ChannelId channel) {
+    channels.suppliedLocally(channel);
     outputs.done(ticket);
   }
 

@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -277,22 +279,35 @@ final class Subscribers {
    * Rechecks a subscriber that had too many unread blocks. If it is still behind, the application
    * receives {@link Output.Lagging}. The subscriber is also reported, because a channel that merely
    * stops fetching or assembling blocks rejects nothing.
+   *
+   * @param awaitedBlock returns the missing block that explains the backlog in a channel, if any
    */
-  void due(long id) {
+  void due(long id, Function<ChannelId, OptionalLong> awaitedBlock) {
     subscribers
         .find(id)
         .ifPresent(subscriber -> {
           subscriber.watched = false;
           if (subscriber.isLagging()) {
-            rejections.add(
-                Rejection.SUBSCRIBER_FULL,
-                nameOf(id),
-                BlockGate.describeBacklog(
-                    subscriber.interest.channel(), subscriber.isAwaitingFirstDone));
+            reportLagging(subscriber, awaitedBlock.apply(subscriber.interest.channel()));
             outputs.accept(new Output.Lagging(id));
             subscriber.watch();
           }
         });
+  }
+
+  private void reportLagging(Subscriber subscriber, OptionalLong awaitedBlock) {
+    ChannelId channel = subscriber.interest.channel();
+    if (awaitedBlock.isPresent()) {
+      rejections.add(
+          Rejection.WAITING_FOR_BLOCK,
+          "any peer",
+          BlockGate.describeGap(channel, awaitedBlock.getAsLong()));
+    } else {
+      rejections.add(
+          Rejection.SUBSCRIBER_FULL,
+          nameOf(subscriber.id),
+          BlockGate.describeBacklog(channel, subscriber.isAwaitingFirstDone));
+    }
   }
 
   /**

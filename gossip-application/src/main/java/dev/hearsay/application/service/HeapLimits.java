@@ -54,6 +54,7 @@ import dev.hearsay.domain.identity.IdentitySettings;
  *       blocks are read from the block log later; without one, fetching pauses
  *   <tr><td>Catch-up and backfill batches <td>1/32 <td>16 MiB per batch <td>Fewer blocks are
  *       requested
+ *   <tr><td>Published blocks above a gap <td>1/32 <td>None <td>Publishing waits, and fails once the channel reports the gap
  *   <tr><td>Block numbers offered by peers <td>1/320 <td>3 MiB <td>The remaining offers are left
  *       to a later pull round
  *   <tr><td>StateInfos <td>1/32 <td>64 MiB per channel <td>The largest channel removes a StateInfo,
@@ -114,7 +115,10 @@ public record HeapLimits(long heapBytes) {
     return heapBytes / 128;
   }
 
-  /** Returns the maximum total size of the catch-up and backfill batches. */
+  /**
+   * Returns the maximum total size of the catch-up and backfill batches, and of the published
+   * blocks that wait for them.
+   */
   public long batches() {
     return heapBytes / 32;
   }

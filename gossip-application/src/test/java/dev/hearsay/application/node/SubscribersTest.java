@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class SubscribersTest {
@@ -148,8 +149,8 @@ class SubscribersTest {
     deliverBlocks(5);
     assertThat(timers).containsExactly(1L);
 
-    subscribers.due(timers.removeFirst());
-    subscribers.due(timers.removeFirst());
+    subscribers.due(timers.removeFirst(), channel -> OptionalLong.empty());
+    subscribers.due(timers.removeFirst(), channel -> OptionalLong.empty());
 
     assertThat(recorded.lagging()).containsExactly(1L, 1L);
     assertThat(timers).as("timer is set again while the subscriber lags").containsExactly(1L);
@@ -164,9 +165,9 @@ class SubscribersTest {
 
     assertThat(timers).as("one timer at a time").containsExactly(1L);
     readBlocks(1, 5);
-    subscribers.due(timers.removeFirst());
+    subscribers.due(timers.removeFirst(), channel -> OptionalLong.empty());
     subscribers.remove(1, NOW);
-    subscribers.due(1);
+    subscribers.due(1, channel -> OptionalLong.empty());
 
     assertThat(recorded.lagging()).isEmpty();
     assertThat(timers).isEmpty();

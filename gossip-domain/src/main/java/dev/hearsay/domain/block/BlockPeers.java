@@ -43,8 +43,14 @@ public interface BlockPeers {
     return List.of();
   }
 
-  /** Returns the unsigned ledger height that a peer claims, or 0 if its StateInfo is unknown. */
+  /**
+   * Returns the unsigned ledger height that a peer claims, or 0 if its StateInfo is unknown. The
+   * claim may come from a newer StateInfo on which the crypto adapter has failed.
+   */
   long heightClaimedBy(PkiId peer);
+
+  /** Like {@link #heightClaimedBy}, but ignores StateInfos that have not been verified. */
+  long verifiedHeightOf(PkiId peer);
 
   /** Returns the PKI-IDs of the given peers, in the same order. */
   static Set<PkiId> idsOf(List<Reachable> peers) {

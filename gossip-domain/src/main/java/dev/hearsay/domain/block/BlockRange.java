@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
-import dev.hearsay.domain.InternalApi;
-
 /**
  * A range of consecutive, unsigned block numbers.
  *
  * @param from the first number, inclusive
  * @param to the end of the range, exclusive
  */
-@InternalApi
 public record BlockRange(long from, long to) {}

@@ -95,7 +95,7 @@ public record BlockSettings(
   /**
    * Returns the minimum time to wait for blocks that no peer has, if those blocks were published
    * before this node joined. For any other missing block, the wait equals the time to live of
-   * stored blocks.
+   * stored blocks. Neither wait applies once the subscribers have no room for later blocks.
    */
   public Duration lossPatience() {
     return pull.pullInterval().multipliedBy(PULL_INTERVALS_UNTIL_LOST);

@@ -164,12 +164,17 @@ final class ChannelPeers implements BlockPeers {
 
   @Override
   public long heightClaimedBy(PkiId peer) {
-    return store.get(peer).map(entry -> entry.properties().ledgerHeight()).orElse(0L);
+    return store.claimedHeightOf(peer);
   }
 
-  private static List<Reachable> above(long height, List<ChannelPeer> peers) {
+  @Override
+  public long verifiedHeightOf(PkiId peer) {
+    return store.verifiedHeightOf(peer);
+  }
+
+  private List<Reachable> above(long height, List<ChannelPeer> peers) {
     return peers.stream()
-        .filter(peer -> BlockNumbers.isBelow(height, peer.properties().ledgerHeight()))
+        .filter(peer -> BlockNumbers.isBelow(height, heightClaimedBy(peer.member().pkiId())))
         .<Reachable>map(ChannelPeer::member)
         .toList();
   }

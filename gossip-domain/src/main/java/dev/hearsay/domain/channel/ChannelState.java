@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
@@ -26,10 +27,12 @@ import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -59,7 +62,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private boolean hidden;
 
   /** The channels that never skip blocks, whether or not this node has joined them. */
-  private final Set<ChannelId> gapless = new LinkedHashSet<>();
+  private final Map<ChannelId, RequiredBlocks> required = new HashMap<>();
 
   /** Creates an instance with no channels. */
   public ChannelState(ChannelContext node) {
@@ -171,7 +174,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             stateInfoMemory,
             now);
     directory.put(channel);
-    channel.blocks().requireEveryBlock(gapless.contains(name));
+    channel.blocks().require(required.getOrDefault(name, RequiredBlocks.NONE));
     channel.join(hidden, now);
   }
 
@@ -277,14 +280,21 @@ public final class ChannelState implements ChannelAudience.Lookup {
     }
   }
 
-  /** Sets whether a channel waits for missing blocks, now and whenever it is joined. */
-  public void requireEveryBlock(ChannelId channel, boolean required) {
-    if (required) {
-      gapless.add(channel);
-    } else {
-      gapless.remove(channel);
-    }
-    blocksOf(channel).ifPresent(blocks -> blocks.requireEveryBlock(required));
+  /** Sets which missing blocks a channel waits for, now and whenever it is joined. */
+  public void require(ChannelId channel, RequiredBlocks needed) {
+    required.put(channel, needed);
+    required.remove(channel, RequiredBlocks.NONE);
+    blocksOf(channel).ifPresent(blocks -> blocks.require(needed));
+  }
+
+  /** Records that this node gets a channel's blocks from an orderer. */
+  public void suppliedLocally(ChannelId channel) {
+    blocksOf(channel).ifPresent(ChannelBlocks::suppliedLocally);
+  }
+
+  /** Returns the missing block behind which a channel's subscribers have run out of room. */
+  public OptionalLong awaitedBlock(ChannelId channel) {
+    return blocksOf(channel).map(ChannelBlocks::awaitedBlock).orElse(OptionalLong.empty());
   }
 
   /** Sets which blocks a channel accepts, depending on how fast its subscribers read. */

@@ -248,8 +248,10 @@ final class GossipChannel implements ChannelAudience {
           blocks.receivePull(message, now);
         }
       }
-      case Content.RemoteStateRequest ignored -> blocks.receiveStateTransfer(message, now);
-      case Content.RemoteStateResponse ignored -> blocks.receiveStateTransfer(message, now);
+      case Content.RemoteStateRequest ignored ->
+          blocks.receiveStateTransfer(message, node.isOwn(from.peer().org()), now);
+      case Content.RemoteStateResponse ignored ->
+          blocks.receiveStateTransfer(message, node.isOwn(from.peer().org()), now);
       case Content.LeadershipMessage content -> leadership.receive(message, content, now);
       default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a channel message");
     }

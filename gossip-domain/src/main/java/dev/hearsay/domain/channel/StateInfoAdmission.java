@@ -215,13 +215,14 @@ final class StateInfoAdmission {
         new MessageCheck(message, author.pkiId(), new Signer.Reader(author, channel)),
         from,
         now,
-        onResult.andThen(this::reportAdapterFailure));
+        onResult.andThen((result, later) -> keepHeightIfUnverified(message, result)));
   }
 
-  private void reportAdapterFailure(VerificationResult<VerifiedMessage> result, Now now) {
+  private void keepHeightIfUnverified(
+      SignedMessage message, VerificationResult<VerifiedMessage> result) {
     if (result instanceof VerificationResult.Failed<VerifiedMessage> failed
         && failed.reason() == Rejection.CRYPTO_ADAPTER_FAILED) {
-      blocks.heightUnverified(now);
+      store.keepUnverifiedHeight(StateInfoEntry.stateInfoOf(message));
     }
   }
 

@@ -4,6 +4,7 @@ package dev.hearsay.domain.channel;
 import dev.hearsay.domain.channel.StateInfoBudget.Charge;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.ResourceUsage;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -17,6 +18,7 @@ import dev.hearsay.domain.msgstore.MessageStore;
 import dev.hearsay.domain.msgstore.MessageStoreSettings;
 import dev.hearsay.domain.time.Now;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,7 @@ final class StateInfoStore {
   private final FairShares<OrgId> shares;
   private final MessageStore<PkiId, StateInfoEntry> others;
   private final Map<Envelope.Key, PkiId> byBytes = new LinkedHashMap<>();
+  private final Map<PkiId, Long> unverifiedHeights = new HashMap<>();
   private @Nullable StateInfoEntry own;
   private long version;
   private long participation;
@@ -147,6 +150,28 @@ final class StateInfoStore {
     return others.get(author);
   }
 
+  /**
+   * Remembers the height in a stored peer's newer StateInfo, on which the crypto adapter has
+   * failed. Until the entry is replaced, that height is a reason to ask the peer for blocks instead
+   * of skipping them.
+   */
+  void keepUnverifiedHeight(StateInfo info) {
+    if (contains(info.pkiId()) && isNew(info)) {
+      unverifiedHeights.put(info.pkiId(), info.properties().ledgerHeight());
+    }
+  }
+
+  /** Returns the height of a peer's stored StateInfo, or 0 if there is none. */
+  long verifiedHeightOf(PkiId author) {
+    return get(author).map(entry -> entry.properties().ledgerHeight()).orElse(0L);
+  }
+
+  /** Returns the highest height that a peer may have, including an unverified one. */
+  long claimedHeightOf(PkiId author) {
+    return BlockNumbers.higher(
+        verifiedHeightOf(author), unverifiedHeights.getOrDefault(author, 0L));
+  }
+
   ResourceUsage usage() {
     return new ResourceUsage("state infos", others.size(), maxEntries);
   }
@@ -200,6 +225,7 @@ final class StateInfoStore {
   }
 
   private void releaseEntry(StateInfoEntry entry) {
+    unverifiedHeights.remove(entry.author());
     byBytes.remove(entry.envelope().key());
     shares.remove(entry.org(), entry.message().weight());
     memory.release(chargeOf(entry));

@@ -72,7 +72,7 @@ public final class ChannelPartPeers implements PartPeers {
 
   @Override
   public long heightClaimedBy(PkiId member) {
-    return peers.heightClaimedBy(member);
+    return peers.verifiedHeightOf(member);
   }
 
   @Override

@@ -187,6 +187,9 @@ public enum Rejection {
   /** A subscriber's queue is full. */
   SUBSCRIBER_FULL,
 
+  /** The channel waits for a missing block, and has no room for more of the later blocks. */
+  WAITING_FOR_BLOCK,
+
   // ---- Private data ----
   /** The store rejected the private data, usually because the store is full. */
   NOT_STORED,

@@ -270,6 +270,11 @@ public final class BlockFixture {
       return transfers;
     }
 
+    @Override
+    public long verifiedHeightOf(PkiId peer) {
+      return heightClaimedBy(peer);
+    }
+
     private StateTransferResponder responder() {
       return responder;
     }
@@ -337,7 +342,7 @@ public final class BlockFixture {
       if (message.content() instanceof Content.Pull) {
         blocks.receivePull(received, now);
       } else {
-        blocks.receiveStateTransfer(received, now);
+        blocks.receiveStateTransfer(received, from.org().equals(identity.org()), now);
       }
     }
 

@@ -233,7 +233,7 @@ class PushedBlocksTest {
 
     assertThat(node.delivered).containsExactly(2L, 0L, 1L, 3L);
     assertThat(node.outOfOrder).isOne();
-    assertThat(node.rejections()).hasSize(2).containsOnly(Rejection.SUBSCRIBER_FULL);
+    assertThat(node.rejections()).hasSize(2).containsOnly(Rejection.WAITING_FOR_BLOCK);
   }
 
   private void pushAndVerify(long... numbers) {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.accept;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockReports;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
@@ -40,6 +42,11 @@ final class AcceptedBlocks {
   /** The time when the highest delivered block arrived. */
   private long highestNanos;
 
+  /** The number after the highest block that this node has published. */
+  private long publishedHeight;
+
+  private boolean hasLedger;
+
   AcceptedBlocks(BlockContext context, BiConsumer<BlockEvent, Now> listener) {
     this.delivered = context.delivered();
     this.chain = new HashChain(delivered);
@@ -48,6 +55,11 @@ final class AcceptedBlocks {
     this.lifetime = context.settings().store().ttl();
     this.reports = context.reports();
     this.listener = listener;
+  }
+
+  void require(RequiredBlocks required) {
+    delivered.requireFrom(required.from());
+    hasLedger = required.hasLedger();
   }
 
   /** Returns why a block does not belong to the chain, if it does not. */
@@ -73,6 +85,11 @@ final class AcceptedBlocks {
     store.add(number, envelope, now);
   }
 
+  /** Records that the application has published a block, which therefore never expires. */
+  void published(long number) {
+    publishedHeight = higher(publishedHeight, number + 1);
+  }
+
   /** Treats all blocks below the ledger's height as delivered. */
   void ledgerHeight(long height, Bytes lastHash, Now now) {
     if (chain.contradictsLedger(height, lastHash)) {
@@ -80,7 +97,7 @@ final class AcceptedBlocks {
     }
     delivered.ledgerHolds(height);
     chain.ledgerEndsWith(height, lastHash);
-    if (!delivered.maySkip()) {
+    if (hasLedger) {
       store.ledgerHolds(height);
     }
   }
@@ -102,13 +119,16 @@ final class AcceptedBlocks {
   /**
    * Removes expired blocks from the store. Also withdraws the highest blocks if they have expired
    * and no ledger has reached them. An orderer can sign a block with any number, and such a block
-   * would otherwise leave a gap forever.
+   * would otherwise leave a gap forever. A node without a ledger withdraws nothing, because it may
+   * hold the only copy.
    */
   void expire(Now now) {
     store.expire(now);
-    if (!delivered.maySkip() && delivered.hasGap() && now.hasPassed(lifetime, highestNanos)) {
-      long first = delivered.firstAboveLastGap();
-      if (peers.ofOwnOrgAbove(first).isEmpty() && peers.ofOtherOrgsAbove(first).isEmpty()) {
+    if (hasLedger && delivered.hasGap() && now.hasPassed(lifetime, highestNanos)) {
+      long first = higher(delivered.firstAboveLastGap(), publishedHeight);
+      if (isBelow(first, delivered.proven())
+          && peers.ofOwnOrgAbove(first).isEmpty()
+          && peers.ofOtherOrgsAbove(first).isEmpty()) {
         withdrawFrom(first, "follow a gap, and no peer has committed them", now);
       }
     }

@@ -11,6 +11,7 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.block.serve.BlockServer;
@@ -50,6 +51,7 @@ import dev.hearsay.domain.trust.VerifiedBlock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -74,7 +76,7 @@ import java.util.stream.Stream;
  * <p>Not every block is delivered. Blocks that no peer has anymore are skipped, as are the lowest
  * missing blocks if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both cases
  * are reported to the listener and as {@link GossipEvent.BlocksSkipped}. A channel that {@linkplain
- * #requireEveryBlock requires every block} waits instead.
+ * #require requires} those blocks waits instead.
  *
  * <p>Owned by the node loop. Block numbers and heights are unsigned.
  */
@@ -277,6 +279,9 @@ public final class ChannelBlocks {
       return;
     }
     store(number, block.message().envelope(), block.link(), now);
+    if (!copy.isPushed()) {
+      fetcher.fetchedFrom(copy.from());
+    }
     deliver(block, copy, sinceArrival, now);
     if (copy.isPushed()) {
       forward(block.message(), number, copy.from(), now);
@@ -344,6 +349,8 @@ public final class ChannelBlocks {
       reports.forked("the local publisher", named(number, problem.get()));
       return problem;
     }
+    accepted.published(number);
+    fetcher.suppliedLocally();
     extension.forwarding(message, number, PkiId.NONE, now);
     // A leader's ledger may have a block before the leader publishes it.
     boolean isNew = !delivered.isPast(number) || !isBelow(number, seenHeight);
@@ -368,16 +375,15 @@ public final class ChannelBlocks {
    *     empty if it is unknown
    */
   public void ledgerHeight(long height, Bytes lastHash, Now now) {
+    if (isBelow(delivered.proven(), height)) {
+      fetcher.ledgerOvertook();
+    }
     accepted.ledgerHeight(height, lastHash, now);
   }
 
-  /**
-   * Sets whether the channel has a ledger that stores every block. If so, the channel waits for
-   * missing blocks indefinitely instead of skipping them, and serves committed blocks from the
-   * ledger.
-   */
-  public void requireEveryBlock(boolean required) {
-    delivered.allowSkipping(!required);
+  /** Sets which missing blocks the channel waits for indefinitely, instead of skipping them. */
+  public void require(RequiredBlocks required) {
+    accepted.require(required);
   }
 
   /** Sets which blocks are accepted, depending on how fast subscribers read. */
@@ -394,9 +400,9 @@ public final class ChannelBlocks {
 
   // ---- missing blocks
 
-  /** See {@link BlockFetcher#heightUnverified}. */
-  public void heightUnverified(Now now) {
-    fetcher.heightUnverified(now);
+  /** See {@link BlockFetcher#suppliedLocally}. */
+  public void suppliedLocally() {
+    fetcher.suppliedLocally();
   }
 
   /** See {@link BlockFetcher#heightClaimed}. */
@@ -417,14 +423,14 @@ public final class ChannelBlocks {
   }
 
   /** Handles a range request or response from a peer whose organization belongs to the channel. */
-  public void receiveStateTransfer(ReceivedMessage message, Now now) {
+  public void receiveStateTransfer(ReceivedMessage message, boolean isFromOwnOrg, Now now) {
     if (stopped) {
       return;
     }
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
       case Content.RemoteStateRequest range ->
-          server.answerRange(message.from(), nonce, range, now);
+          server.answerRange(message.from(), isFromOwnOrg, nonce, range, now);
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);
@@ -513,6 +519,11 @@ public final class ChannelBlocks {
    */
   public List<BlockRange> past() {
     return delivered.ranges();
+  }
+
+  /** See {@link BlockGate#awaitedBlock}. */
+  public OptionalLong awaitedBlock() {
+    return gate.awaitedBlock();
   }
 
   /** See {@link BlockFetcher#arrivalOf}. */

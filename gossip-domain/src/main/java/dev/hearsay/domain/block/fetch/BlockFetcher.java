@@ -46,7 +46,7 @@ import java.util.function.Supplier;
  *   <li>Pull starts when {@link MissingBlocks} finds that a block is overdue.
  *   <li>If the node is far behind, or a gap persists, state transfer requests ranges of blocks.
  *       Pull requests nothing while these ranges are arriving.
- *   <li>While the {@link PushSource} is lost, state transfer requests blocks as soon as another
+ *   <li>While the {@link LocalSource} is missing, state transfer requests blocks as soon as another
  *       organization has them.
  *   <li>Blocks that the {@link BlockGate} would reject are not requested.
  *   <li>Blocks that are already {@linkplain MissingBlocks#isInTransit in transit} are not
@@ -88,7 +88,7 @@ public final class BlockFetcher {
   private final BlockPull blocks;
   private final PullEngine pull;
   private final Supplier<BlockExtension> extension;
-  private final PushSource source;
+  private final LocalSource source;
   private boolean stopped;
 
   public BlockFetcher(BlockContext context, BlockServer server, Receiver receiver) {
@@ -100,7 +100,7 @@ public final class BlockFetcher {
     this.pending = context.pending();
     this.gate = context.gate();
     this.receiver = receiver;
-    this.source = new PushSource(services.messenger());
+    this.source = new LocalSource(services.messenger(), peers);
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
     this.largePushes = new LargePushDetector(context, requests);
     this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
@@ -209,18 +209,25 @@ public final class BlockFetcher {
   public void heightClaimedByOtherOrg(long height, Now now) {
     if (!stopped) {
       missing.heightClaimedByOtherOrg(height);
-      if (source.checkLost()) {
+      if (source.checkMissing()) {
         stateTransfer.start(now);
       }
     }
   }
 
-  /**
-   * Records that the crypto adapter has failed on a StateInfo, whose author may therefore have more
-   * blocks than this node knows.
-   */
-  public void heightUnverified(Now now) {
-    lost.onHeightUnverified(now);
+  /** Records that this node publishes blocks, or gets them from an orderer. */
+  public void suppliedLocally() {
+    source.suppliedLocally();
+  }
+
+  /** Records that the ledger has blocks that gossip has not seen. */
+  public void ledgerOvertook() {
+    source.ledgerOvertook();
+  }
+
+  /** Records that a block that was requested from a peer has been delivered. */
+  public void fetchedFrom(PkiId peer) {
+    source.fetchedFrom(peer);
   }
 
   /**
@@ -312,7 +319,7 @@ public final class BlockFetcher {
     lost.observe(now);
     long bound = lost.lostBelow(now);
     if (bound != delivered.height()
-        && delivered.maySkip()
+        && delivered.maySkipTo(bound)
         && !pending.contains(delivered.height())
         && missing.arrivalOf(delivered.height(), /* expectsPush= */ false, now)
             == Arrival.MISSING) {
@@ -387,12 +394,14 @@ public final class BlockFetcher {
     /**
      * A peer that is far ahead may serve the next block only in a range, however short the gap is.
      * Without state transfer, the node would keep pulling in vain. See {@code
-     * RecoveryScenario.FOLLOWER_FROZEN_DURING_PARTS}.
+     * RecoveryScenario.FOLLOWER_FROZEN_DURING_PARTS}. A node that has no room for later blocks
+     * needs the peers' answers as urgently.
      */
     @Override
     public void listed(PkiId peer, long lowest, Now now) {
       long next = delivered.height();
-      if (lowest != next && MissingBlocks.isFarBelow(next, peers.heightClaimedBy(peer))) {
+      boolean isFar = MissingBlocks.isFarBelow(next, peers.heightClaimedBy(peer));
+      if (lowest != next && (isFar || gate.awaitedBlock().isPresent())) {
         stateTransfer.start(now);
       }
       lost.onListing(peer, lowest, now);

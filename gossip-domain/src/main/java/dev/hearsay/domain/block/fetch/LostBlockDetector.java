@@ -28,19 +28,20 @@ import org.jspecify.annotations.Nullable;
  * for a limited time, and older blocks are available only from peers that have a ledger.
  *
  * <p>The decision is based only on responses from peers, so a disconnected node never skips blocks.
+ * Blocks are <i>unavailable</i> if every live peer in the local organization, and every other peer
+ * that claims to have them, has responded with a list of its blocks or a range that omits them.
+ * Missing blocks are skipped in three cases:
  *
  * <ul>
- *   <li>{@link #lostBeforeJoining}: Blocks below the first block that this node received were
- *       published before the node joined. They are skipped after {@code BlockSettings.lossPatience}
- *       if no peer has them. To establish this, the node needs a response from every live peer in
- *       the local organization and from every other peer that claims to have the blocks. Each
- *       response must be either a list of the peer's blocks or a range response that omits the
- *       missing blocks. The node keeps waiting if a peer that may have the blocks has left and
- *       could return. It also keeps waiting if a peer has pushed a newer block but is not yet known
- *       to be in the channel, or if the crypto adapter is failing on the peers' heights.
- *   <li>{@link #hasGapExpired}: Any other missing blocks are skipped once their gap has remained
- *       the lowest gap for as long as blocks are stored (their time to live). This happens even if
- *       peers claim to have the blocks.
+ *   <li>They are unavailable, and the subscribers have {@linkplain BlockGate#awaitedBlock no room}
+ *       for later blocks. Waiting would lose those later blocks too, which would cause the next
+ *       gap.
+ *   <li>{@link #lostBeforeJoining}: They have been unavailable for {@code
+ *       BlockSettings.lossPatience}, and are below the first block that this node received. The
+ *       node keeps waiting if a local peer that may offer them has left and could return, or has
+ *       pushed a newer block but is not yet known to be in the channel.
+ *   <li>{@link #hasGapExpired}: Their gap has remained the lowest gap for as long as blocks are
+ *       stored (their time to live). This happens even if peers claim to have the blocks.
  * </ul>
  *
  * <p>Both waits start over while this node can ask nobody, because it has no live peer or its
@@ -55,6 +56,7 @@ final class LostBlockDetector {
 
   private final DeliveredBlocks delivered;
   private final BlockPeers peers;
+  private final BlockGate gate;
   private final TransferPeers ranges;
   private final Duration lossTimeout;
   private final Duration lifetime;
@@ -65,10 +67,10 @@ final class LostBlockDetector {
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
 
   /**
-   * The peers that may have had the gap's blocks at the last check, or have pushed a block since,
-   * with the number below which they may have blocks.
+   * The local peers that may have offered the gap's blocks at the last check, or have pushed a
+   * block since.
    */
-  private final Map<PkiId, Long> possibleHolders = new LinkedHashMap<>();
+  private final Set<PkiId> possibleHolders = new LinkedHashSet<>();
 
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
@@ -82,9 +84,6 @@ final class LostBlockDetector {
   private long waitingSinceNanos;
   private long checkedNanos;
 
-  /** When the crypto adapter last failed on a StateInfo, or null if it never has. */
-  private @Nullable Long heightUnverifiedNanos;
-
   /**
    * Creates a detector with no missing blocks.
    *
@@ -93,6 +92,7 @@ final class LostBlockDetector {
   LostBlockDetector(BlockContext context, TransferPeers ranges) {
     this.delivered = context.delivered();
     this.peers = context.peers();
+    this.gate = context.gate();
     this.ranges = ranges;
     this.lossTimeout = context.settings().lossPatience();
     this.lifetime = context.settings().store().ttl();
@@ -112,7 +112,7 @@ final class LostBlockDetector {
    */
   void onPushFrom(PkiId peer) {
     if (possibleHolders.size() < MAX_PEERS) {
-      possibleHolders.put(peer, HIGHEST);
+      possibleHolders.add(peer);
     }
   }
 
@@ -136,11 +136,6 @@ final class LostBlockDetector {
     }
   }
 
-  /** Called when the crypto adapter has failed on a StateInfo. */
-  void onHeightUnverified(Now now) {
-    heightUnverifiedNanos = now.elapsedNanos();
-  }
-
   private boolean isInLowestGap(long number) {
     return delivered.hasGap()
         && !delivered.isPast(number)
@@ -161,13 +156,12 @@ final class LostBlockDetector {
     }
     watch(now);
     Set<PkiId> local = BlockPeers.idsOf(peers.ofOwnOrg());
-    Set<PkiId> alive = new LinkedHashSet<>(local);
-    alive.addAll(BlockPeers.idsOf(peers.ofOtherOrgsAbove(gapStart)));
-    if (alive.isEmpty() || wasFrozen) {
+    boolean isAlone = local.isEmpty() && peers.ofOtherOrgsAbove(gapStart).isEmpty();
+    if (isAlone || wasFrozen) {
       waitingSinceNanos = now.elapsedNanos();
       absentSinceNanos.replaceAll((peer, since) -> now.elapsedNanos());
     }
-    updatePeers(local, alive, now);
+    updatePeers(local, now);
   }
 
   private void watch(Now now) {
@@ -179,33 +173,20 @@ final class LostBlockDetector {
     }
   }
 
-  private void updatePeers(Set<PkiId> local, Set<PkiId> alive, Now now) {
-    possibleHolders.values().removeIf(end -> !isBelow(gapStart, end));
-    possibleHolders.keySet().stream()
+  private void updatePeers(Set<PkiId> alive, Now now) {
+    possibleHolders.stream()
         .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_PEERS)
         .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
     absentSinceNanos.keySet().removeAll(alive);
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
     lowestOffers.keySet().retainAll(alive);
     possibleHolders.clear();
-    for (PkiId peer : alive) {
-      if (local.contains(peer) && mayOffer(peer)) {
-        possibleHolders.put(peer, HIGHEST);
-      } else if (mayServeRange(peer, now)) {
-        possibleHolders.put(peer, peers.heightClaimedBy(peer));
-      }
-    }
+    alive.stream().filter(this::mayOffer).forEach(possibleHolders::add);
   }
 
   /** Returns whether a peer has listed one of the gap's blocks, or has yet to send its list. */
   private boolean mayOffer(PkiId peer) {
     return isBelow(lowestOffers.getOrDefault(peer, gapStart), delivered.firstAboveGap());
-  }
-
-  /** Returns whether a peer's ledger may have the gap's blocks, which its list does not show. */
-  private boolean mayServeRange(PkiId peer, Now now) {
-    long end = lower(delivered.firstAboveGap(), peers.heightClaimedBy(peer));
-    return isBelow(gapStart, end) && !ranges.lacks(peer, end - 1, now);
   }
 
   /**
@@ -222,7 +203,16 @@ final class LostBlockDetector {
       return gapStart;
     }
     long returned = ranges.lowestPresent(missing);
-    return hasGapExpired(now) ? returned : lostBeforeJoining(missing, returned, now);
+    if (hasGapExpired(now)) {
+      return returned;
+    }
+    if (!haveAllAnswered(missing, returned, now)) {
+      return gapStart;
+    }
+    long lowestAvailable = lower(returned, lowestOffer());
+    return gate.awaitedBlock().isPresent()
+        ? higher(gapStart, lowestAvailable)
+        : lostBeforeJoining(lowestAvailable, now);
   }
 
   /** Returns whether the gap has been the lowest gap for as long as blocks are stored. */
@@ -233,23 +223,17 @@ final class LostBlockDetector {
   /**
    * Returns the end of the blocks that were published before this node joined, and that no peer
    * has.
-   *
-   * @param returned the lowest missing block that a peer has returned in a range, or the gap's end
    */
-  private long lostBeforeJoining(BlockRange missing, long returned, Now now) {
-    if (!haveAllAnswered(missing, returned, now)
-        || firstDelivered == null
-        || !now.hasPassed(lossTimeout, waitingSinceNanos)) {
-      return gapStart;
-    }
-    long lowestAvailable = lower(returned, lowestOffer());
-    return higher(gapStart, lower(firstDelivered, lowestAvailable));
+  private long lostBeforeJoining(long lowestAvailable, Now now) {
+    return firstDelivered != null
+            && absentSinceNanos.isEmpty()
+            && now.hasPassed(lossTimeout, waitingSinceNanos)
+        ? higher(gapStart, lower(firstDelivered, lowestAvailable))
+        : gapStart;
   }
 
   private boolean haveAllAnswered(BlockRange missing, long returned, Now now) {
-    return absentSinceNanos.isEmpty()
-        && !ranges.mayHaveBelow(returned, missing, now)
-        && (heightUnverifiedNanos == null || now.hasPassed(lossTimeout, heightUnverifiedNanos))
+    return !ranges.mayHaveBelow(returned, missing, now)
         && BlockPeers.idsOf(peers.ofOwnOrg()).stream()
             .allMatch(peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
   }

@@ -9,10 +9,10 @@
  *   <li>{@code BlockPull} pulls recent blocks that are missing, and also runs periodically. {@code
  *       PullRound} tracks the requests until the round ends.
  *   <li>{@code StateTransfer} requests ranges if many blocks are missing, a gap persists, or the
- *       {@code PushSource} is lost. {@code RangeRequests} tracks the requests.
+ *       {@code LocalSource} is missing. {@code RangeRequests} tracks the requests.
  * </ol>
  *
- * <p>If the channel has no ledger, {@code LostBlockDetector} decides when to stop waiting.
+ * <p>If the channel may skip blocks, {@code LostBlockDetector} decides when to stop waiting.
  */
 @InternalApi
 @NullMarked

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.serve;
 
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.transfer.StateTransfer;
@@ -20,14 +22,19 @@ import java.util.Optional;
  */
 public record BlockServer(BlockContext context, StateTransferResponder responder) {
 
-  /** Answers a request for a range of blocks. */
-  public void answerRange(ConnectionInfo from, long nonce, RemoteStateRequest range, Now now) {
+  /**
+   * Answers a request for a range of blocks. Another organization gets only committed blocks, as it
+   * does from a Fabric peer. Any later block may follow a configuration that removes the
+   * organization, and that this node has not applied yet.
+   */
+  public void answerRange(
+      ConnectionInfo from, boolean isFromOwnOrg, long nonce, RemoteStateRequest range, Now now) {
     BlockEncoding encoding = context.extension().encodingForRange(nonce);
-    answer(
-        from,
-        new RangeReader.Format(nonce, /* isPull= */ false, encoding),
-        StateTransfer.numbersOf(range),
-        now);
+    List<Long> numbers =
+        StateTransfer.numbersOf(range).stream()
+            .filter(number -> isFromOwnOrg || isBelow(number, context.delivered().ledgerHeight()))
+            .toList();
+    answer(from, new RangeReader.Format(nonce, /* isPull= */ false, encoding), numbers, now);
   }
 
   /** Answers a pull request, or returns false if its blocks can be sent from memory as they are. */

@@ -25,11 +25,9 @@ public record BlockContext(
     BlockGate gate,
     Supplier<BlockExtension> attached) {
 
-  private static final int SWEEPS_PER_TTL = 100;
-
   /** Returns the interval at which old blocks expire and gaps are checked. */
   public Duration sweepInterval() {
-    return settings.store().ttl().dividedBy(SWEEPS_PER_TTL);
+    return settings.pull().pullInterval();
   }
 
   /** Returns the reporter of this channel's block events. */

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Rejects blocks before verification if they are already known, if they are too large, if
@@ -91,6 +92,7 @@ public final class BlockGate {
               + Long.toUnsignedString(number)
               + ": "
               + describeBacklog(channel, isAwaitingDone);
+      case WAITING_FOR_BLOCK -> describeGap(channel, delivered.height());
       default -> Long.toUnsignedString(number);
     };
   }
@@ -105,6 +107,21 @@ public final class BlockGate {
     return (channel.isNone() ? "a subscriber to all channels" : "channel " + channel)
         + " has too many unread blocks"
         + (isAwaitingDone ? "; call done() on each BlockDelivery" : "");
+  }
+
+  /** Describes for the log the missing block behind which the subscribers have run out of room. */
+  public static String describeGap(ChannelId channel, long missing) {
+    return Long.toUnsignedString(missing) + " of channel " + channel;
+  }
+
+  /**
+   * Returns the missing block if later blocks are rejected only because the subscribers must hold
+   * them until that block arrives. The subscribers are then not slow.
+   */
+  public OptionalLong awaitedBlock() {
+    return admission != BlockAdmission.ALL && delivered.isLedgerAtGap()
+        ? OptionalLong.of(delivered.height())
+        : OptionalLong.empty();
   }
 
   /** Returns whether a block with this number would currently be accepted. */
@@ -152,7 +169,10 @@ public final class BlockGate {
           case NONE -> false;
         };
     if (!admitted) {
-      return Optional.of(Rejection.SUBSCRIBER_FULL);
+      return Optional.of(
+          awaitedBlock().isPresent() && number != delivered.height()
+              ? Rejection.WAITING_FOR_BLOCK
+              : Rejection.SUBSCRIBER_FULL);
     }
     return delivered.isPast(number) ? Optional.of(rejectionOfKnown(number)) : Optional.empty();
   }

@@ -48,29 +48,36 @@ public final class DeliveredBlocks {
   private long floor;
   private long height;
   private long proven;
-  private boolean maySkip = true;
+  private long ledgerHeight;
+  private long requiredFrom = HIGHEST;
 
   public DeliveredBlocks(int maxRuns) {
     this.maxRuns = maxRuns;
   }
 
-  /** Sets whether missing blocks may be skipped. Initially, they may. */
-  public void allowSkipping(boolean allowed) {
-    maySkip = allowed;
+  /** Sets the lowest number that must not be skipped. Initially, any block may be skipped. */
+  public void requireFrom(long number) {
+    requiredFrom = number;
   }
 
-  public boolean maySkip() {
-    return maySkip;
+  /** Returns whether all missing blocks below a number may be skipped. */
+  public boolean maySkipTo(long number) {
+    return !isBelow(requiredFrom, number);
   }
 
   /** Returns whether there is no room for another gap, and no room can be made by skipping. */
   boolean isFull() {
-    return !maySkip && runs.size() >= maxRuns;
+    return runs.size() >= maxRuns && !maySkipTo(runs.firstKey());
   }
 
   /** Returns the floor. Every block below it is in the ledger, or was delivered or skipped. */
   public long floor() {
     return floor;
+  }
+
+  /** Returns the height that the ledger or the application has reported last. */
+  public long ledgerHeight() {
+    return ledgerHeight;
   }
 
   /** Returns the height below which every block was delivered, is in the ledger, or was skipped. */
@@ -106,6 +113,11 @@ public final class DeliveredBlocks {
     return isBelow(height, proven);
   }
 
+  /** Returns whether the ledger has taken every block below a gap, and needs the missing block. */
+  boolean isLedgerAtGap() {
+    return hasGap() && floor == height;
+  }
+
   /**
    * Returns whether the block is missing even though a higher block was delivered.
    *
@@ -127,7 +139,7 @@ public final class DeliveredBlocks {
     runs.put(first, above == null ? number : above);
     proven = higher(proven, after(number));
     compact();
-    return maySkip && runs.size() > maxRuns ? skipBelow(runs.firstKey()) : 0;
+    return runs.size() > maxRuns && maySkipTo(runs.firstKey()) ? skipBelow(runs.firstKey()) : 0;
   }
 
   private static long after(long number) {
@@ -136,6 +148,7 @@ public final class DeliveredBlocks {
 
   /** Records that the ledger contains all blocks below the given height. */
   public void ledgerHolds(long ledgerHeight) {
+    this.ledgerHeight = ledgerHeight;
     floor = higher(floor, ledgerHeight);
     proven = higher(proven, ledgerHeight);
     if (isBelow(height, ledgerHeight)) {

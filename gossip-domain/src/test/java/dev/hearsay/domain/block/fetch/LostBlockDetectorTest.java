@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.block.BlockFixture;
 import dev.hearsay.domain.block.BlockName;
 import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
@@ -50,7 +51,7 @@ final class LostBlockDetectorTest {
 
   @Test
   void channelThatRequiresEveryBlockWaitsAndEventuallyForgetsAFarBlock() {
-    a.blocks.requireEveryBlock(true);
+    a.blocks.require(RequiredBlocks.ALL);
     a.knows(b, c).started();
     a.push(1_000_000);
 
@@ -202,22 +203,6 @@ final class LostBlockDetectorTest {
 
     fixture.advance(A_FEW_ROUNDS.multipliedBy(2));
     assertThat(a.givenUp).containsExactly("2 to 2");
-  }
-
-  @Test
-  void unverifiableHeightsDelayTheSkipOnlyUntilTheTimeToLive() {
-    a.knows(b).started();
-    a.push(8);
-
-    for (long second = 0; second < LIFETIME.toSeconds(); second++) {
-      a.blocks.heightUnverified(fixture.time.now());
-      fixture.advanceMillis(1_000);
-    }
-    assertThat(a.givenUp).isEmpty();
-
-    a.blocks.heightUnverified(fixture.time.now());
-    fixture.advance(SOON.minusSeconds(1));
-    assertThat(a.givenUp).containsExactly("0 to 7");
   }
 
   @Test

@@ -20,7 +20,7 @@ class DeliveredBlocksTest {
   @Test
   void tooManyGapsMakeItFullIfSkippingIsNotAllowed() {
     DeliveredBlocks gapless = new DeliveredBlocks(2);
-    gapless.allowSkipping(false);
+    gapless.requireFrom(0);
 
     gapless.add(2);
     assertThat(gapless.isFull()).isFalse();

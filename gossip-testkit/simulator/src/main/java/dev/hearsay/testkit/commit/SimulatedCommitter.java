@@ -16,6 +16,7 @@ import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.startup.ReadinessMonitor;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.InternalApi;
@@ -25,6 +26,7 @@ import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -110,6 +112,9 @@ public final class SimulatedCommitter {
   private final List<Slowdown> slowConsumers = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
   private DeliveryClientSettings delivery;
+  private CommitListener consumer = new CommitListener() {};
+  private long requiredFrom = BlockNumbers.HIGHEST;
+  private boolean keepsLedger = true;
   private OrderedChain.Join joinBlock;
   private @Nullable Incarnation process;
   private int forwardingFaults;
@@ -163,6 +168,17 @@ public final class SimulatedCommitter {
   /** Replaces the delivery settings, beginning with the node's next start. */
   void configure(DeliveryClientSettings settings) {
     delivery = settings;
+  }
+
+  /** Adds a consumer, beginning with the node's next start. */
+  void consume(CommitListener listener, GapPolicy gaps) {
+    consumer = listener;
+    requiredFrom = gaps.requiredFrom();
+  }
+
+  /** Makes the node keep no blocks, beginning with its next start. */
+  void removeLedger() {
+    keepsLedger = false;
   }
 
   /** Opens the ledger for a node that has just started, and joins the channel. */
@@ -462,7 +478,8 @@ public final class SimulatedCommitter {
     private final WatchedOrdererClient client;
     private final SharedOrdererClient clients;
     private final CommitPorts ports =
-        new CommitPorts(node.crypto(), new KeylessBlockFormat(), this);
+        new CommitPorts(
+            node.crypto(), new KeylessBlockFormat(), keepsLedger ? this : LedgerStore.none());
     private final ChannelLifecycle lifecycle;
     private final StallDetector stalls = new StallDetector();
     private final ReadinessMonitor readiness =
@@ -482,6 +499,7 @@ public final class SimulatedCommitter {
               loop,
               newLoop("history", MAX_HISTORY_STEP_MICROS),
               this::fail);
+      lifecycle.committer().requireFrom(requiredFrom);
     }
 
     void attach() {
@@ -489,7 +507,7 @@ public final class SimulatedCommitter {
           new ChannelLifecycle.Node(
               name -> this,
               ports,
-              List.of(this),
+              List.of(this, consumer),
               delivery,
               clients::newView,
               host.backfillTurns(),

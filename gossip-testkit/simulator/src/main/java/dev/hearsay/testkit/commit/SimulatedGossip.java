@@ -16,6 +16,7 @@ import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.CommandSender;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
@@ -132,9 +133,13 @@ public class SimulatedGossip implements ChannelGossip {
   }
 
   @Override
-  public void serve(BlockReader ledger, boolean needsEveryBlock) {
+  public void serve(BlockReader ledger) {
     node.serveBlocks(channel, ledger);
-    send(new Command.RequireEveryBlock(channel, needsEveryBlock));
+  }
+
+  @Override
+  public void require(RequiredBlocks blocks) {
+    send(new Command.RequireEveryBlock(channel, blocks));
   }
 
   @Override

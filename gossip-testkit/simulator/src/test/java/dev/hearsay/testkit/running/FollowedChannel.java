@@ -16,6 +16,7 @@ import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.CommitService;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.election.ElectionSettings;
@@ -179,6 +180,11 @@ final class FollowedChannel implements AutoCloseable {
     @Override
     public boolean maySkipTo(long number, Bytes block) {
       return true;
+    }
+
+    @Override
+    public RequiredBlocks required(Optional<Bytes> afterGap) {
+      return RequiredBlocks.NONE;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.id.Bytes;
@@ -63,8 +64,8 @@ final class OrderedMember implements CommitTarget, SimulationListener {
     process = new NodeProcess(gossip, follower);
     follower.start();
     gossip.serve(
-        number -> Optional.of(number).filter(n -> n < height()).map(n -> ledger.get(n.intValue())),
-        true);
+        number -> Optional.of(number).filter(n -> n < height()).map(n -> ledger.get(n.intValue())));
+    follower.requireBlocks();
     follower.join(channel.config(1));
   }
 
@@ -121,6 +122,11 @@ final class OrderedMember implements CommitTarget, SimulationListener {
   @Override
   public Bytes lastHash() {
     return KeylessAuthority.linkOf(ledger.getLast()).hash();
+  }
+
+  @Override
+  public RequiredBlocks required(Optional<Bytes> afterGap) {
+    return RequiredBlocks.ALL;
   }
 
   @Override

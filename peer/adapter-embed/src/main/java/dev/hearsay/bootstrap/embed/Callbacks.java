@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.embed;
 
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.ClosingException;
 import dev.hearsay.application.service.EventListeners;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
+import dev.hearsay.wire.SerializedBlocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +39,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Callbacks implements CommitListener, AutoCloseable {
 
-  private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
-  private final Set<ChannelId> withOwnLedger;
+  /**
+   * The callbacks of one channel.
+   *
+   * @param hasOwnLedger whether the application supplied the channel's ledger
+   */
+  record OfChannel(Consumer<LedgerBlock> blocks, GapPolicy gaps, boolean hasOwnLedger) {}
+
+  private final Map<ChannelId, OfChannel> consumers;
   private final GossipMetrics listeners;
   private final Duration closeTimeout;
   private final ThreadPool threads = Threads.pool("callback", Threads.MAX_BLOCKED);
@@ -50,13 +60,10 @@ final class Callbacks implements CommitListener, AutoCloseable {
   private volatile boolean isClosing;
 
   Callbacks(
-      Map<ChannelId, Consumer<LedgerBlock>> consumers,
-      Set<ChannelId> withOwnLedger,
-      List<GossipMetrics> listeners,
-      Duration closeTimeout) {
+      Map<ChannelId, OfChannel> consumers, List<GossipMetrics> listeners, Duration closeTimeout) {
     this.consumers = Map.copyOf(consumers);
     this.listeners = GossipMetrics.all(listeners);
-    this.withOwnLedger = Set.copyOf(withOwnLedger);
+
     this.closeTimeout = closeTimeout;
   }
 
@@ -83,25 +90,45 @@ final class Callbacks implements CommitListener, AutoCloseable {
   }
 
   @Override
+  public void skipped(ChannelId channel, BlockRange blocks) {
+    OfChannel application = Objects.requireNonNull(consumers.get(channel));
+    call(application, () -> application.gaps().reportSkipped(blocks));
+  }
+
+  @Override
   public void committing(ChannelId channel, long number, Bytes block) {
+    OfChannel application = Objects.requireNonNull(consumers.get(channel));
+    if (!isBelow(number, application.gaps().first())) {
+      call(
+          application,
+          () ->
+              application
+                  .blocks()
+                  .accept(
+                      new LedgerBlock(
+                          channel, number, SerializedBlocks.withoutValidityFlags(block))));
+    }
+  }
+
+  private void call(OfChannel application, Runnable callback) {
     CompletableFuture<Void> result = new CompletableFuture<>();
-    Executor executor = withOwnLedger.contains(channel) ? Runnable::run : threads;
+    Executor executor = application.hasOwnLedger() ? Runnable::run : threads;
     try {
-      executor.execute(() -> consume(new LedgerBlock(channel, number, block), result));
+      executor.execute(() -> consume(callback, result));
     } catch (RejectedExecutionException closed) {
       result.completeExceptionally(new ClosingException());
     }
     ThreadLoop.join(result);
   }
 
-  private void consume(LedgerBlock block, CompletableFuture<Void> result) {
+  private void consume(Runnable callback, CompletableFuture<Void> result) {
     consuming.put(Thread.currentThread(), result);
     try {
       // The application may have closed the gossip service instead of the embedded node.
       if (isClosing() || hasServiceStopped()) {
         throw new ClosingException();
       }
-      Objects.requireNonNull(consumers.get(block.channel())).accept(block);
+      callback.run();
       result.complete(null);
     } catch (Throwable thrown) {
       result.completeExceptionally(new CompletionException(thrown));

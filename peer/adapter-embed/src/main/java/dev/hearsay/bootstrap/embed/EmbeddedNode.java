@@ -204,8 +204,9 @@ public final class EmbeddedNode implements AutoCloseable {
    * @throws IllegalArgumentException if the data is not a valid block for one of this node's
    *     channels
    * @throws ForkedBlockException if the block does not extend the channel's chain
-   * @throws IllegalStateException if the node or the channel's ledger has stopped, or if called
-   *     from a block consumer
+   * @throws IllegalStateException if the node or the channel's ledger has stopped, if called from a
+   *     block consumer, or if the channel is {@linkplain #waiting waiting} for an earlier block and
+   *     has no room for more blocks
    */
   public void publish(Bytes block) {
     if (callbacks.isConsuming() || isLedgerThread()) {

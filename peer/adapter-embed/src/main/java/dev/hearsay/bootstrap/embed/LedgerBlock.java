@@ -17,8 +17,8 @@ import java.util.List;
  *
  * @param channel the channel that the block belongs to
  * @param number the unsigned block number; the genesis block is number 0
- * @param serialized the block as Fabric peers send it, which is a serialized {@code common.Block}
- *     from fabric-protos
+ * @param serialized a serialized {@code common.Block} from fabric-protos. Like an orderer's block,
+ *     it has no validity flags, because no signature covers the flags that a peer sends
  */
 public record LedgerBlock(ChannelId channel, long number, Bytes serialized) {
 

@@ -17,6 +17,7 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.application.service.EventListeners;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
@@ -64,12 +65,10 @@ import java.security.Provider;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -114,12 +113,14 @@ public final class NodeBuilder {
    *
    * @param ledger the factory for the store that holds the channel's blocks
    * @param blocks the consumer of the channel's blocks
+   * @param gaps what happens if a block is missing
    * @param hasOwnLedger whether the application supplied the ledger
    */
   private record Channel(
       Path file,
       Function<CryptoAdapter, LedgerStore> ledger,
       Consumer<LedgerBlock> blocks,
+      GapPolicy gaps,
       boolean hasOwnLedger) {}
 
   /** Loads a node's identity when the node starts. */
@@ -225,23 +226,28 @@ public final class NodeBuilder {
    * takes effect before the next block is passed.
    *
    * <p>Nothing is stored. After a restart, blocks are delivered again from the beginning, provided
-   * that other peers still have them. If {@code blocks} throws an exception, the node stops
-   * receiving blocks for the channel, and {@link EmbeddedNode#termination()} completes
-   * exceptionally.
+   * that other peers still have them. If a block is missing, the channel waits for it, and {@link
+   * EmbeddedNode#waiting} says so. If {@code blocks} throws an exception, the node stops receiving
+   * blocks for the channel, and {@link EmbeddedNode#termination()} completes exceptionally.
    *
    * @param file the file that contains the join block
    */
   public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks) {
-    channels.add(new Channel(file, crypto -> LedgerStore.none(), blocks, false));
-    return this;
+    return channel(file, blocks, GapPolicy.waitForEveryBlock());
+  }
+
+  /** Joins a channel like {@link #channel(Path, Consumer)}, with a policy for missing blocks. */
+  public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
+    return add(new Channel(file, crypto -> LedgerStore.none(), blocks, gaps, false));
   }
 
   /**
    * Joins a channel like {@link #channel(Path, Consumer)}, but without a block consumer. Use this
-   * for a node that only forwards blocks to other peers.
+   * for a node that only forwards blocks to other peers. The node skips blocks that no running peer
+   * has.
    */
   public NodeBuilder channel(Path file) {
-    return channel(file, block -> {});
+    return channel(file, block -> {}, GapPolicy.skip(skipped -> {}));
   }
 
   /**
@@ -254,10 +260,22 @@ public final class NodeBuilder {
    * @param blocks the block consumer, which may receive the last few blocks again after a crash
    */
   public NodeBuilder channel(Path file, Path blockLog, Consumer<LedgerBlock> blocks) {
-    channels.add(
+    return channel(file, blockLog, blocks, GapPolicy.waitForEveryBlock());
+  }
+
+  /**
+   * Joins a channel like {@link #channel(Path, Path, Consumer)}, with a policy for missing blocks.
+   * Whatever the policy, a block log skips blocks only while it is new, or to reach the join block.
+   */
+  public NodeBuilder channel(
+      Path file, Path blockLog, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
+    return add(
         new Channel(
-            file, crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT), blocks, false));
-    return this;
+            file,
+            crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT),
+            blocks,
+            gaps,
+            false));
   }
 
   /**
@@ -269,7 +287,22 @@ public final class NodeBuilder {
    *     it, unless {@link #start} fails before using it
    */
   public NodeBuilder channel(Path file, Ledger ledger, Consumer<LedgerBlock> blocks) {
-    channels.add(new Channel(file, crypto -> channel -> ledger, blocks, true));
+    return channel(file, ledger, blocks, GapPolicy.waitForEveryBlock());
+  }
+
+  /**
+   * Joins a channel like {@link #channel(Path, Ledger, Consumer)}, with a policy for missing
+   * blocks. Whatever the policy, a ledger skips blocks only while it is new, or to reach the join
+   * block.
+   */
+  public NodeBuilder channel(
+      Path file, Ledger ledger, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
+    return add(new Channel(file, crypto -> channel -> ledger, blocks, gaps, true));
+  }
+
+  private NodeBuilder add(Channel channel) {
+    Objects.requireNonNull(channel.gaps(), "gaps");
+    channels.add(channel);
     return this;
   }
 
@@ -512,31 +545,31 @@ public final class NodeBuilder {
 
   private EmbeddedNode start(ListenAddress address) {
     CryptoAdapter own = identity.open(keys, algorithm);
-    Map<ChannelId, Consumer<LedgerBlock>> consumers = new LinkedHashMap<>();
+    Map<ChannelId, Callbacks.OfChannel> consumers = new LinkedHashMap<>();
+    Map<ChannelId, GapPolicy> policies = new LinkedHashMap<>();
     Map<ChannelId, LedgerStore> ledgers = new LinkedHashMap<>();
     List<ChannelFile> files = new ArrayList<>();
-    Set<ChannelId> withOwnLedger = new HashSet<>();
+
     ConfigurationPool pool = new ConfigurationPool();
     for (Channel channel : channels) {
       ChannelFile file = ChannelFile.read(channel.file()).sharing(pool);
-      if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
+      var consumer =
+          new Callbacks.OfChannel(channel.blocks(), channel.gaps(), channel.hasOwnLedger());
+      if (consumers.putIfAbsent(file.channel(), consumer) != null) {
         throw new SetupException(
             "%s: channel '%s' is specified twice; specify one block per channel"
                 .formatted(channel.file(), file.channel()));
       }
       ledgers.put(file.channel(), channel.ledger().apply(own));
       files.add(file);
-      if (channel.hasOwnLedger()) {
-        withOwnLedger.add(file.channel());
-      }
+      policies.put(file.channel(), channel.gaps());
     }
     NodeRuntime runtime = closer.register(new NodeRuntime());
     Transport links = transport == null ? serve(address) : transport;
     Endpoint reached = Endpoint.of(address.host(), portOf(address, links));
     SelfDescription self =
         AdvertisedEndpoints.describe(reached, externalEndpoint, own.service().self());
-    Callbacks callbacks =
-        new Callbacks(consumers, withOwnLedger, listeners, EventListeners.CALLBACK_TIMEOUT);
+    Callbacks callbacks = new Callbacks(consumers, listeners, EventListeners.CALLBACK_TIMEOUT);
     NodePorts ports =
         new NodePorts(
             links.comm(),
@@ -546,7 +579,7 @@ public final class NodeBuilder {
             own.channels(),
             links.tls(),
             callbacks.listeners());
-    ChannelManager joined = closer.register(new ChannelManager(files));
+    ChannelManager joined = closer.register(new ChannelManager(files, policies));
 
     // The orderer client starts later than the node, but its transports must outlive the node.
     Closer afterNode = closer.register(new Closer());

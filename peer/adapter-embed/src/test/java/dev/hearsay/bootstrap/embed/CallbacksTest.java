@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.ClosingException;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.election.ElectionSettings;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -163,13 +163,15 @@ class CallbacksTest {
         new Callbacks(
             Map.of(
                 CHANNEL,
-                block -> {
-                  consumed.add(block.number());
-                  while (!Thread.interrupted()) {
-                    LockSupport.park();
-                  }
-                }),
-            Set.of(),
+                new Callbacks.OfChannel(
+                    block -> {
+                      consumed.add(block.number());
+                      while (!Thread.interrupted()) {
+                        LockSupport.park();
+                      }
+                    },
+                    GapPolicy.waitForEveryBlock(),
+                    /* hasOwnLedger= */ false)),
             List.of(),
             Duration.ZERO);
     CompletableFuture<Void> committing =

@@ -19,6 +19,7 @@ import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -185,7 +186,8 @@ public final class ChannelLifecycle {
         return stopped;
       }
       ChannelGossip gossip = leaving.gossip().apply(start.channel());
-      gossip.serve(number -> Optional.empty(), false);
+      gossip.serve(number -> Optional.empty());
+      gossip.require(RequiredBlocks.NONE);
       // Leaving fails if the node is no longer in the channel, which is the desired state.
       return gossip.leave().exceptionally(gone -> null).thenCompose(left -> stopped);
     });
@@ -254,15 +256,18 @@ public final class ChannelLifecycle {
       return;
     }
     try {
+      boolean wasDiskFull = state.cause() instanceof LedgerWriteException;
       committer.recover();
-      scope.when(startRun(by), joined -> resumed(), failed -> retry(failed, reported));
+      scope.when(startRun(by), joined -> resumed(wasDiskFull), failed -> retry(failed, reported));
     } catch (RuntimeException failed) {
       retry(failed, reported);
     }
   }
 
-  private void resumed() {
-    LOG.info("channel '{}' has resumed: its blocks are being stored again", start.channel());
+  private void resumed(boolean wasDiskFull) {
+    if (wasDiskFull) {
+      LOG.info("channel '{}' has resumed: its blocks are being stored again", start.channel());
+    }
   }
 
   private void retry(RuntimeException failed, String reported) {
@@ -398,7 +403,7 @@ public final class ChannelLifecycle {
 
   /** Returns what the channel is waiting for and what to do about it, or an empty string. */
   public String waiting() {
-    return catchUp().map(CatchUp::problem).orElse("");
+    return Optional.ofNullable(run).map(current -> current.follower().problem()).orElse("");
   }
 
   private Optional<CatchUp> catchUp() {

@@ -2,11 +2,14 @@
 
 package dev.hearsay.application.commit;
 
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.eventloop.LoopThreads;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
@@ -42,6 +45,7 @@ public final class ChannelManager implements AutoCloseable {
   private final ChannelMemory memory = new ChannelMemory();
   private final List<JoinBlock> joinBlocks;
   private final List<ChannelId> configured;
+  private final Map<ChannelId, GapPolicy> consumers;
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private final Map<ChannelId, ChannelLifecycle> opened = new ConcurrentHashMap<>();
 
@@ -59,6 +63,17 @@ public final class ChannelManager implements AutoCloseable {
    * Creates a manager for the given channels. No ledger is opened until a node joins its channel.
    */
   public ChannelManager(List<? extends JoinBlock> channels) {
+    this(channels, Map.of());
+  }
+
+  /**
+   * Creates a manager for channels of which some have a consumer.
+   *
+   * @param consumers the policy of each consumer. Any other channel may skip blocks
+   */
+  @InternalApi
+  public ChannelManager(List<? extends JoinBlock> channels, Map<ChannelId, GapPolicy> consumers) {
+    this.consumers = Map.copyOf(consumers);
     this.joinBlocks = new CopyOnWriteArrayList<>(channels);
     this.configured = channels.stream().map(JoinBlock::channel).toList();
   }
@@ -105,6 +120,8 @@ public final class ChannelManager implements AutoCloseable {
         Committer.open(start, ports, memory, new CommitWarningLog(start.channel()));
     try {
       checkMembership(start, committer, ports, canFetchFromOutside);
+      Optional.ofNullable(consumers.get(start.channel()))
+          .ifPresent(gaps -> apply(gaps, start, committer));
       return new ChannelLifecycle(
           start,
           committer,
@@ -115,6 +132,20 @@ public final class ChannelManager implements AutoCloseable {
       Closer.closeAfter(unusable, committer);
       throw unusable;
     }
+  }
+
+  private static void apply(GapPolicy gaps, JoinBlock start, Committer committer) {
+    boolean startsAtJoinBlock = committer.isNew() || !committer.isStored();
+    if (startsAtJoinBlock && gaps.first() != 0 && !isBelow(committer.joinNumber(), gaps.first())) {
+      throw new SetupException(
+          "%s: channel '%s' cannot start at block %s, because this join block is block %s; use an earlier join block, or a later first block"
+              .formatted(
+                  start.source(),
+                  start.channel(),
+                  Long.toUnsignedString(gaps.first()),
+                  Long.toUnsignedString(committer.joinNumber())));
+    }
+    committer.requireFrom(gaps.requiredFrom());
   }
 
   private static void checkMembership(

@@ -90,7 +90,8 @@ final class ChannelRun {
 
   private void join(Runnable onStarted) {
     follower.start();
-    gossip.serve(committer.verified(), committer.isStored());
+    gossip.serve(committer.verified());
+    follower.requireBlocks();
     if (committer.isMember()) {
       follower.join(committer.config());
     }

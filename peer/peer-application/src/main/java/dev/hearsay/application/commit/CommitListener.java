@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
@@ -11,6 +12,15 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
  * once and in order, even if a write fails and is repeated.
  */
 public interface CommitListener {
+
+  /**
+   * Reports that a channel has no blocks so far, and starts after a join block other than the
+   * genesis block.
+   */
+  default void startsAfter(ChannelId channel, long joinBlock) {}
+
+  /** Reports that blocks are skipped, just before {@link #committing} receives the next block. */
+  default void skipped(ChannelId channel, BlockRange blocks) {}
 
   /**
    * Receives a block before it is appended to the ledger. If the process crashes before the append,

@@ -15,10 +15,12 @@ import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.AdapterException;
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  *       configuration by a valid update. It takes effect before the next block is accepted, as it
  *       does on every peer in the channel (channel configuration §1.1).
  *   <li>A stored ledger skips blocks only to reach the join block, or if it holds no other block.
+ *   <li>Any other channel never skips a configuration. No channel skips a block that its consumer
+ *       {@linkplain #requireFrom requires}.
  *   <li>A join block that contradicts the stored blocks is refused.
  * </ul>
  *
@@ -77,6 +81,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   private final ChainTip tip;
   private final ConfigurationProof proof;
   private volatile MessageCryptoService crypto;
+  private volatile long requiredFrom = BlockNumbers.HIGHEST;
 
   /** The blocks that a stored ledger may skip, or null if there are none. */
   private volatile @Nullable BlockRange unavailable;
@@ -193,13 +198,30 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
     @Override
     public boolean maySkipTo(long number, Bytes block) {
+      if (isBelow(requiredFrom, number)) {
+        return false;
+      }
       if (!isStored()) {
-        return height() != discarded;
+        return height() != discarded && !lacksConfigurationFor(block);
       }
       return new BlockRange(height(), number).equals(unavailable)
           && (number == joinNumber
               ? crypto.linkOf(block).equals(joinLink)
               : !lacksConfigurationFor(block));
+    }
+
+    @Override
+    public RequiredBlocks required(Optional<Bytes> afterGap) {
+      if (isStored()) {
+        return RequiredBlocks.ALL;
+      }
+      long configuration =
+          afterGap
+              .filter(block -> isBelow(height(), requiredFrom))
+              .filter(Committer.this::lacksConfigurationFor)
+              .map(Committer.this::configurationBefore)
+              .orElse(BlockNumbers.HIGHEST);
+      return new RequiredBlocks(lower(requiredFrom, configuration), /* hasLedger= */ false);
     }
 
     /** {@inheritDoc} The node must already have verified the block's signatures. */
@@ -303,6 +325,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
         boolean isConfigBlock,
         Optional<ChannelConfig> config) {
       BlockSummary summary = blocks.summary(block);
+      BlockRange skipped = new BlockRange(height(), number);
       boolean wasMember = isMember();
       config.ifPresent(next -> {
         configurations.committed(number, block, next);
@@ -318,7 +341,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       }
       tip.recordNamedConfig(summary).ifPresent(warnings);
       writer.announce(
-          number, () -> listeners.forEach(listener -> listener.committing(channel, number, block)));
+          number, () -> listeners.forEach(listener -> announce(listener, skipped, block)));
       boolean configures = configurations.activeNumber() == number;
       boolean isOutdated = isBelow(number, configurations.activeNumber());
       writer.append(
@@ -327,6 +350,13 @@ public final class Committer implements ChannelLedger, AutoCloseable {
               ? () -> ledger.appendInvalidConfiguration(number, block)
               : () -> ledger.append(number, block, configures),
           () -> listeners.forEach(each -> each.committed(summary, link.hash(), block.length())));
+    }
+
+    private void announce(CommitListener listener, BlockRange before, Bytes block) {
+      if (before.from() != before.to()) {
+        listener.skipped(channel, before);
+      }
+      listener.committing(channel, before.to(), block);
     }
 
     @Override
@@ -356,18 +386,12 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return decision.adopted();
   }
 
-  /** Stops at an update that cannot be judged because the node has skipped the previous one. */
+  /**
+   * Stops at an update that cannot be judged because a stored ledger has skipped the previous one.
+   */
   private void requirePreviousConfiguration(long number, Bytes block) {
-    if (!lacksConfigurationFor(block)) {
-      return;
-    }
-    if (number != height()) {
-      throw refusal(
-          number,
-          "the node has missed the previous configuration; use the channel's latest configuration"
-              + " block as the join block");
-    }
-    if (tip.isNamedConfigMissing()) {
+
+    if (lacksConfigurationFor(block) && tip.isNamedConfigMissing()) {
       throw refusal(
           number,
           "the node has missed the configuration in block %1$s; download that block with 'peer channel fetch %1$s' and use it as the join block"
@@ -398,6 +422,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     crypto = nodeCrypto;
     configurations.use(nodeCrypto);
     proof.check(position().lastConfig(), warnings);
+    if (joinNumber != 0 && height() == joinNumber + 1 && (isNew() || !isStored())) {
+      listeners.forEach(listener -> listener.startsAfter(channel, joinNumber));
+    }
     return new Attachment(node, listeners);
   }
 
@@ -506,6 +533,22 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   public boolean lacksConfigurationFor(Bytes block) {
     return isBelow(position().lastConfig(), blocks.summary(block).lastConfiguration())
         && !format.configSequence(block).equals(Optional.of(config().sequence() + 1));
+  }
+
+  @Override
+  public long configurationBefore(Bytes block) {
+    BlockSummary summary = blocks.summary(block);
+    return summary.lastConfiguration() == summary.number() ? 0 : summary.lastConfiguration();
+  }
+
+  @Override
+  public long requiredFrom() {
+    return requiredFrom;
+  }
+
+  /** Sets the lowest block number that the consumer needs. By default, there is no consumer. */
+  public void requireFrom(long number) {
+    requiredFrom = number;
   }
 
   @Override

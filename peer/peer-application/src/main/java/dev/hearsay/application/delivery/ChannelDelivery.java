@@ -6,6 +6,7 @@ import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
@@ -207,6 +208,7 @@ public final class ChannelDelivery {
     private @Nullable BlockStream stream;
     private boolean isBusy;
     private boolean hasNewBlock;
+    private boolean hasReceived;
     private long nextReportNanos;
 
     Attempt(LoopScope loop, Set<PkiId> failed, Supervisor supervisor) {
@@ -248,11 +250,20 @@ public final class ChannelDelivery {
       Runnable handle = () -> enqueue(to -> to.received(delivery, block, arrival, loop.now()));
       loop.execute(() -> {
         if (Objects.requireNonNull(stream).carriesBlocks(delivery)) {
+          reportFirstBlock();
           supervisor.received(() -> loop.run(handle));
         } else {
           handle.run();
         }
       });
+    }
+
+    /** Even a block that a peer has supplied first shows that this node needs no other source. */
+    private void reportFirstBlock() {
+      if (!hasReceived) {
+        hasReceived = true;
+        var ignored = gossip.request(new Command.OrdererDelivers(gossip.channel()));
+      }
     }
 
     @Override

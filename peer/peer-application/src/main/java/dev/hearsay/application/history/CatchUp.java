@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.history;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.delivery.FetchedBlockVerifier;
@@ -112,7 +113,6 @@ public final class CatchUp implements FetchTarget {
   private long wrongPreviousHashAt;
 
   private boolean hasFetched;
-  private volatile String problem = "";
 
   /** Creates an instance that does nothing until {@link #start} is called. */
   public CatchUp(ChannelLedger ledger, Follower follower, HistoryPorts ports) {
@@ -132,11 +132,6 @@ public final class CatchUp implements FetchTarget {
     check();
   }
 
-  /** Returns what the channel is waiting for and what to do about it, or empty. Thread-safe. */
-  public String problem() {
-    return problem;
-  }
-
   /** Returns false if the last configuration checked rejects this node. Thread-safe. */
   public boolean acceptsCertificate() {
     return acceptsCertificate;
@@ -150,7 +145,7 @@ public final class CatchUp implements FetchTarget {
       progressNanos = now.elapsedNanos();
       denials.clear();
       hasLateStart = false;
-      problem = "";
+      follower.waitFor("");
     } else {
       checkStalled(now);
     }
@@ -171,14 +166,16 @@ public final class CatchUp implements FetchTarget {
     }
     if (follower.pollArriving()) {
       progressNanos = now.elapsedNanos();
-      problem = "";
-    } else if (isBeforeJoinBlock() && isGapPermanent()) {
+      follower.waitFor("");
+    } else if (maySkipToJoinBlock() && isGapPermanent()) {
       ledger.joinBlock().ifPresent(block -> skipTo(ledger.joinNumber(), block));
     } else if (lateStart.isPresent() && isGapPermanent()) {
       skipTo(lateStart.get().number(), lateStart.get().block());
     } else if (state() == State.WAITING) {
-      boolean isNew = problem.isEmpty();
-      problem = "block %s %s; %s".formatted(Long.toUnsignedString(height), cause(), advice());
+      boolean isNew = follower.problem().isEmpty();
+      String problem =
+          "block %s %s; %s".formatted(Long.toUnsignedString(neededBlock()), cause(), advice());
+      follower.waitFor(problem);
       if (isNew) {
         LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
       }
@@ -192,8 +189,27 @@ public final class CatchUp implements FetchTarget {
         .orElse(State.FOLLOWING);
   }
 
+  /** Returns the next block, unless only the consumer's first block keeps the channel waiting. */
+  private long neededBlock() {
+    boolean isFirstMissing =
+        follower.waitingBlocks().stream()
+            .findFirst()
+            .filter(item -> isRequiredBefore(item.number()))
+            .isPresent();
+    return isFirstMissing ? higher(height, ledger.requiredFrom()) : height;
+  }
+
   private boolean maySkip() {
-    return isBeforeJoinBlock() || ledger.isNew();
+    return maySkipToJoinBlock() || ledger.isNew();
+  }
+
+  private boolean maySkipToJoinBlock() {
+    return isBeforeJoinBlock() && !isRequiredBefore(ledger.joinNumber());
+  }
+
+  /** Returns whether the consumer needs a block that is below the given number. */
+  private boolean isRequiredBefore(long number) {
+    return isBelow(ledger.requiredFrom(), number);
   }
 
   private void skipTo(long number, Bytes block) {
@@ -217,6 +233,7 @@ public final class CatchUp implements FetchTarget {
               .follows(next.number(), ports.crypto().linkOf(first.block()).hash())) {
         boolean isCommitted = isBelow(first.number(), ports.gossip().advertisedHeight());
         return Optional.of(first)
+            .filter(start -> !isRequiredBefore(start.number()))
             .filter(start -> isCommitted && !ledger.lacksConfigurationFor(start.block()));
       }
     }
@@ -234,15 +251,14 @@ public final class CatchUp implements FetchTarget {
   }
 
   private String advice() {
-    if (!isBeforeJoinBlock() && !hasLateStart) {
+    if (!maySkipToJoinBlock() && !hasLateStart) {
       if (isNextForked()) {
         return "its source has a different chain, so check whether the channel was restored or"
             + " re-created, or has two publishers";
       }
       return peerLogAdvice()
-          + "if no peer or orderer has it, or this node cannot verify it, pass a newer"
-          + " configuration block to 'hearsay channel join' or, in an application, to"
-          + " NodeBuilder.channel; if the log reports an oversized message, increase the heap";
+          + waysOut()
+          + "; if the log reports an oversized message, increase the heap";
     }
     String awaited =
         denials.entrySet().stream()
@@ -255,6 +271,35 @@ public final class CatchUp implements FetchTarget {
         + (hasLateStart
             ? "; if that source is gone for good, restart the node"
             : "; to start at the join block instead, stop the node and move the block log aside");
+  }
+
+  private String waysOut() {
+    Optional<Item> afterGap = follower.waitingBlocks().stream().findFirst();
+    long resumesAt =
+        isBeforeJoinBlock() ? ledger.joinNumber() : afterGap.map(Item::number).orElse(height + 1);
+    String policy = "pass GapPolicy.startAt or GapPolicy.skip to NodeBuilder.channel";
+    if (isBeforeJoinBlock()) {
+      return "start a peer that has it, or, to continue at the join block, " + policy;
+    }
+    String joinBlock =
+        "pass a newer configuration block to 'hearsay channel join' or, in an application, to"
+            + " NodeBuilder.channel";
+    return afterGap
+            .map(Item::block)
+            .filter(ledger::lacksConfigurationFor)
+            .map(this::describeConfiguration)
+            .orElse("")
+        + (isRequiredBefore(resumesAt)
+            ? "start a peer that has it, or, to do without it, " + policy + ", or " + joinBlock
+            : "if no peer or orderer has it, or this node cannot verify it, " + joinBlock);
+  }
+
+  private String describeConfiguration(Bytes afterGap) {
+    long number = ledger.configurationBefore(afterGap);
+    return number == 0
+        ? "the missing blocks include a configuration, which cannot be skipped; "
+        : "block %s is a configuration, which cannot be skipped; "
+            .formatted(Long.toUnsignedString(number));
   }
 
   /**

@@ -34,6 +34,16 @@ public interface ChannelLedger {
   /** Returns whether a later block shows that a configuration lies between the ledger and it. */
   boolean lacksConfigurationFor(Bytes block);
 
+  /**
+   * Returns the number of the last configuration before a block, or 0 if the block does not say.
+   */
+  long configurationBefore(Bytes block);
+
+  /**
+   * Returns the lowest block number that the application's consumer does not want to be skipped.
+   */
+  long requiredFrom();
+
   /** Lets the ledger skip to a block, because every source lacks the next block. */
   void allowSkipTo(long number);
 }

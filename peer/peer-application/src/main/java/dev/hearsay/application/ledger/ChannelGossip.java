@@ -8,6 +8,7 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -49,12 +50,11 @@ public interface ChannelGossip {
   /** Leaves the channel. */
   CompletionStage<Void> leave();
 
-  /**
-   * Sets the ledger from which other peers get old blocks.
-   *
-   * @param needsEveryBlock whether the channel must keep waiting for blocks that no peer has
-   */
-  void serve(BlockReader ledger, boolean needsEveryBlock);
+  /** Sets the ledger from which other peers get old blocks. */
+  void serve(BlockReader ledger);
+
+  /** Sets which missing blocks the node must keep looking for, even if no peer has them. */
+  void require(RequiredBlocks blocks);
 
   /** Reports the ledger's height and the hash of its last block. */
   CompletionStage<Void> updateHeight(long height, Bytes lastHash);
@@ -104,6 +104,11 @@ public interface ChannelGossip {
   /** Returns this channel's equal share of {@link #maxFetchedBytes}. Thread-safe. */
   default long fetchShareBytes() {
     return maxFetchedBytes() / Math.max(1, view().channels().size());
+  }
+
+  /** Returns this channel's memory for published blocks that wait behind a gap. Thread-safe. */
+  default long maxWaitingBytes() {
+    return Long.MAX_VALUE;
   }
 
   /** Returns the channel's live peers, or an empty list if the node is not in the channel. */

@@ -3,8 +3,10 @@
 package dev.hearsay.application.ledger;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockReader;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The ledger to which a {@link Follower} passes a channel's blocks. Numbers are unsigned. */
@@ -19,6 +21,13 @@ public interface CommitTarget extends BlockReader {
 
   /** Returns whether the ledger may continue with a later block, because no peer has the next. */
   boolean maySkipTo(long number, Bytes block);
+
+  /**
+   * Returns which missing blocks gossip must keep looking for.
+   *
+   * @param afterGap the lowest block that is waiting for earlier ones, if there is one
+   */
+  RequiredBlocks required(Optional<Bytes> afterGap);
 
   /**
    * Starts to commit the next block, or a block that {@link #maySkipTo} has accepted.

@@ -9,6 +9,7 @@ import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,7 @@ public final class Follower {
   private final LoopScope scope;
   private final Consumer<Optional<Throwable>> onStop;
   private final ReorderBuffer buffer;
+  private final PublishedAhead published;
   private final ForceSchedule forces;
   private final Consumer<Duration> forceTimer;
   private final Queue<Runnable> steps = new ArrayDeque<>();
@@ -75,12 +78,17 @@ public final class Follower {
   /** The actions to run once the blocks that were appended since the last force are durable. */
   private final List<Runnable> whenDurable = new ArrayList<>();
 
+  private volatile String problem = "";
   private boolean isRunningSteps;
   private boolean isWaitingForNode;
   private boolean nodeLacksHeight;
   private boolean isArriving;
   private boolean hasSeenLargeBlock;
   private int appendedBytes;
+
+  /** What the node was last told to wait for, or null if it has not been told. */
+  private @Nullable RequiredBlocks required;
+
   private long maxAdvertised = BlockNumbers.HIGHEST;
 
   /**
@@ -99,6 +107,7 @@ public final class Follower {
     this.scope = new LoopScope(loop, this::abort);
     this.onStop = onStop;
     this.buffer = new ReorderBuffer(ledger.height());
+    this.published = new PublishedAhead(gossip::maxWaitingBytes);
     this.forces = new ForceSchedule(loop.now());
     this.forceTimer = scope.singleTimer(() -> then(this::forceWhenDue));
   }
@@ -106,6 +115,15 @@ public final class Follower {
   /** Subscribes to the channel's blocks. Call this before {@link #join}, so no block is missed. */
   public void start() {
     gossip.subscribe(this);
+  }
+
+  /** Tells the node which missing blocks to wait for, unless it knows already. */
+  public void requireBlocks() {
+    RequiredBlocks now = ledger.required(buffer.lowest().map(Item::block));
+    if (!now.equals(required)) {
+      required = now;
+      gossip.require(now);
+    }
   }
 
   /** Has the node join the channel, and reports the height. Later steps wait for both. */
@@ -251,9 +269,17 @@ public final class Follower {
 
   /**
    * Publishes a block, and stores it as soon as the node has checked that it is not from a fork.
-   * Only the returned stage waits for the network. Thread-safe.
+   * Only the returned stage waits for the network. If too many published blocks are already above a
+   * gap, the block waits until the gap closes, or until the channel {@linkplain #waitFor is
+   * waiting}. The stage then fails with {@link IllegalStateException}, unless the gap may be
+   * skipped. Thread-safe.
    */
   public CompletionStage<Void> publish(long number, Bytes block) {
+    if (lacksRoomFor(number)) {
+      return CompletableFuture.supplyAsync(() -> awaitRoomFor(number), loop::execute)
+          .thenCompose(stage -> stage)
+          .thenCompose(again -> publish(number, block));
+    }
     CompletableFuture<Reply> accepted = new CompletableFuture<>();
     CompletionStage<Void> stored =
         accepted.thenComposeAsync(reply -> request(() -> store(number, block)), loop::execute);
@@ -265,9 +291,54 @@ public final class Follower {
         });
   }
 
+  private boolean lacksRoomFor(long number) {
+    return published.isFull() && isBelow(height(), number);
+  }
+
+  private CompletionStage<Void> awaitRoomFor(long number) {
+    if (!scope.isOpen()) {
+      return CompletableFuture.failedStage(stopped());
+    }
+    if (!lacksRoomFor(number)) {
+      return CompletableFuture.completedStage(null);
+    }
+    if (problem.isEmpty()) {
+      return published.nextChance();
+    }
+    Optional<Item> afterGap =
+        buffer.lowest().filter(item -> ledger.maySkipTo(item.number(), item.block()));
+    if (afterGap.isEmpty()) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException(
+              "channel '%s' has no room for block %s, because it is waiting: %s"
+                  .formatted(gossip.channel(), Long.toUnsignedString(number), problem)));
+    }
+    return request(() -> {
+      giveUp(height(), afterGap.get().number());
+      force();
+    });
+  }
+
+  /**
+   * Records why the channel has been waiting for its next block for a long time.
+   *
+   * @param reason the missing block and what to do about it, or empty if the channel is not waiting
+   */
+  public void waitFor(String reason) {
+    problem = reason;
+    if (!reason.isEmpty()) {
+      published.wakePublishers();
+    }
+  }
+
+  /** Returns what {@link #waitFor} has recorded since the last block was appended. Thread-safe. */
+  public String problem() {
+    return problem;
+  }
+
   /** Adds a block that the node does not deliver, and makes it durable. */
   public void store(long number, Bytes block) {
-    add(new Item(number, block));
+    add(published.hold(number, block));
     force();
   }
 
@@ -330,6 +401,7 @@ public final class Follower {
           gossip.channel());
     }
     append.run();
+    problem = "";
     forces.appended(loop.now());
     appendedBytes = item.block().length();
     Runnable done = item.done();
@@ -355,6 +427,10 @@ public final class Follower {
       reportHeight();
     }
     gossip.metrics().on(new GossipEvent.BlocksWaiting(gossip.channel(), buffer.size()));
+    requireBlocks();
+    if (hasGrown) {
+      published.wakePublishers();
+    }
   }
 
   private void reportHeight() {
@@ -417,6 +493,7 @@ public final class Follower {
     steps.clear();
     inbox.clear();
     onStop.accept(failure);
+    published.wakePublishers();
     while (!requests.isEmpty()) {
       requests.remove().completeExceptionally(failure.orElseGet(this::stopped));
     }

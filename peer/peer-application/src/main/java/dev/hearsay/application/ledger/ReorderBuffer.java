@@ -76,6 +76,11 @@ public final class ReorderBuffer {
     return ahead.size();
   }
 
+  /** Returns the lowest block that is waiting for an earlier block. */
+  Optional<Item> lowest() {
+    return Optional.ofNullable(ahead.firstEntry()).map(Map.Entry::getValue);
+  }
+
   /** Returns the blocks that are waiting for an earlier block, in order. */
   List<Item> waiting() {
     return List.copyOf(ahead.values());

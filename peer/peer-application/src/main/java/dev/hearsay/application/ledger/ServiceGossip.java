@@ -16,6 +16,7 @@ import dev.hearsay.application.service.Feed;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
@@ -55,6 +56,11 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
   }
 
   @Override
+  public long maxWaitingBytes() {
+    return HeapLimits.ofThisProcess().batches() / Math.max(1, view().channels().size());
+  }
+
+  @Override
   public CompletionStage<Void> join(ChannelConfig config) {
     return service.joinChan(config);
   }
@@ -65,9 +71,13 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
   }
 
   @Override
-  public void serve(BlockReader ledger, boolean needsEveryBlock) {
+  public void serve(BlockReader ledger) {
     service.serveBlocks(channel, ledger);
-    service.requireEveryBlock(channel, needsEveryBlock);
+  }
+
+  @Override
+  public void require(RequiredBlocks blocks) {
+    var ignored = service.request(new Input.Command.RequireEveryBlock(channel, blocks));
   }
 
   @Override

@@ -40,7 +40,7 @@ class CommitterTest extends ChannelFixture {
 
   /** Blocks 1 and 2 are missing, and block 3 arrives. */
   @ParameterizedTest
-  @CsvSource({"C..., 0", "C..C, 1", "C.C., 0", "C.U., 0"})
+  @CsvSource({"C..., 0", "C..C, 1"})
   void nodeWithoutALedgerSkipsAGapAndAdoptsOnlyWhatItCanProve(String kinds, long sequence) {
     ChannelLifecycle channel = skipToBlock3(Chain.of(kinds));
     loop.advance(32);
@@ -61,31 +61,18 @@ class CommitterTest extends ChannelFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "C.CC., 1, latest configuration block",
-    "C.CU., 1, latest configuration block",
-    "C.C.C, 4, peer channel fetch 2"
-  })
-  void nodeWithoutALedgerStopsAtTheUpdateAfterASkippedOne(String kinds, long height, String fix) {
-    ChannelLifecycle channel = skipToBlock3(Chain.of(kinds));
-    deliver(Chain.of(kinds), 4);
-
-    assertThat(channel.failure().orElseThrow())
-        .isInstanceOf(RefusedBlockException.class)
-        .hasMessageContaining(fix);
-    assertThat(gossip.reportedHeight).isEqualTo(height);
-    assertThat(gossip.joins).containsExactly(0L);
-  }
-
-  @Test
-  void nodeWithoutALedgerSaysWhyItWaitsForBlocksThatItCannotVerify() {
-    Chain chain = Chain.of("C.C...");
+  @CsvSource({"C.C., block 2 is a configuration", "C.CC, include a configuration"})
+  void nodeWithoutALedgerWaitsForAConfigurationInTheGap(String kinds, String reason) {
+    Chain chain = Chain.of(kinds);
     ChannelLifecycle channel = skipToBlock3(chain);
-    gossip.peer("peer", 3, 6, chain::block);
+    loop.advance(1_000);
 
-    loop.advance(32);
+    assertThat(gossip.reportedHeight).isEqualTo(1);
+    assertThat(channel.waiting()).contains("block 1 ", reason, "NodeBuilder.channel");
 
-    assertThat(channel.waiting()).contains("block 4 ", "cannot verify", "NodeBuilder.channel");
+    deliver(chain, 1, 2, 3);
+    assertThat(gossip.reportedHeight).isEqualTo(4);
+    assertThat(channel.waiting()).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.hearsay.application.ledger.ReorderBuffer;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -75,6 +76,7 @@ public final class FakeGossip implements ChannelGossip {
   public long reportedHeight;
   public long provenHeight;
   public long maxFetchedBytes = Long.MAX_VALUE;
+  public long maxWaitingBytes = Long.MAX_VALUE;
   public @Nullable RuntimeException fetchFailure;
   public @Nullable RuntimeException joinFailure;
   public @Nullable RuntimeException publishFailure;
@@ -252,6 +254,11 @@ public final class FakeGossip implements ChannelGossip {
   }
 
   @Override
+  public long maxWaitingBytes() {
+    return maxWaitingBytes;
+  }
+
+  @Override
   public ChannelId channel() {
     return Chain.CHANNEL;
   }
@@ -262,9 +269,12 @@ public final class FakeGossip implements ChannelGossip {
   }
 
   @Override
-  public void serve(BlockReader ledger, boolean needsEveryBlock) {
+  public void serve(BlockReader ledger) {
     served = ledger;
   }
+
+  @Override
+  public void require(RequiredBlocks blocks) {}
 
   @Override
   public CompletionStage<Reply> request(Command command) {

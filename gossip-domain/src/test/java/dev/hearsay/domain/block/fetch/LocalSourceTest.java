@@ -9,14 +9,14 @@ import dev.hearsay.domain.block.BlockFixture.Node;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a node takes new blocks from another organization instead of waiting for a push. */
-final class PushSourceTest {
+final class LocalSourceTest {
 
   private final BlockFixture fixture = new BlockFixture();
   private final Node leader = fixture.node("leader");
   private final Node foreign = fixture.node("foreign");
   private final Node node = fixture.node("node").started();
 
-  PushSourceTest() {
+  LocalSourceTest() {
     node.foreign.add(foreign);
     node.commit(1);
   }
