@@ -27,6 +27,7 @@ import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.gossip.WiringCheck;
+import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -141,6 +142,16 @@ public final class HearsayModule extends AbstractModule {
 
   private static CommitListener listenerOf(PrivateDataHandler handler) {
     return new CommitListener() {
+      @Override
+      public void startsAfter(ChannelId channel, long joinBlock) {
+        handler.skippedTo(channel, joinBlock + 1);
+      }
+
+      @Override
+      public void skipped(ChannelId channel, BlockRange blocks) {
+        handler.skippedTo(channel, blocks.to());
+      }
+
       @Override
       public void committing(ChannelId channel, long number, Bytes block) {
         handler.committed(channel, number, block);

@@ -83,6 +83,16 @@ public interface TransientStore extends AutoCloseable {
   void committed(ChannelId channel, long block, List<String> txIds);
 
   /**
+   * Notifies the store that the node has missed blocks, and thus their purges. From then on, even
+   * after a restart, {@link #find} omits the data that was endorsed at a height below {@code next},
+   * until its transaction is in block {@code next} or a later one. Such a transaction writes its
+   * data after any purge in the missed blocks.
+   *
+   * @param next the number of the first block after the missed ones, unsigned
+   */
+  void skippedTo(ChannelId channel, long next);
+
+  /**
    * Removes the keys that a block's transactions purge. Each key is removed from the data of the
    * purging transaction and from the data of all earlier transactions. Call {@link #committed} for
    * the block first. The same block may be reported more than once.

@@ -136,10 +136,18 @@ public final class TransientData {
   /** Finds private data as specified by {@link dev.hearsay.domain.port.TransientStore#find}. */
   public List<PrivatePayload> find(
       ChannelId channel, String txId, String namespace, String collection) {
-    return tables.keysOf(transactionKey(channel, txId)).stream()
+    String transaction = transactionKey(channel, txId);
+    long skippedTo = tables.skippedTo(channel);
+    boolean isAfterSkip =
+        tables
+            .placeOf(transaction)
+            .filter(place -> !BlockNumbers.isBelow(place.block(), skippedTo))
+            .isPresent();
+    return tables.keysOf(transaction).stream()
         .map(tables::entry)
         .filter(entry -> entry.belongsTo(namespace, collection))
         .map(TransientEntry::payload)
+        .filter(data -> isAfterSkip || !BlockNumbers.isBelow(data.simulationHeight(), skippedTo))
         .sorted(comparing(PrivatePayload::simulationHeight, BlockNumbers.ORDER.reversed()))
         .toList();
   }
@@ -171,6 +179,15 @@ public final class TransientData {
       }
     }
     tables.removeEnding(channel, block);
+  }
+
+  /**
+   * Records missed blocks as specified by {@link dev.hearsay.domain.port.TransientStore#skippedTo}.
+   */
+  public void skippedTo(ChannelId channel, long next) {
+    if (BlockNumbers.isBelow(tables.skippedTo(channel), next)) {
+      tables.rememberSkip(channel, next);
+    }
   }
 
   // ---- purging

@@ -35,14 +35,15 @@ import java.util.stream.Stream;
  *   names     entry key                   names of all keys that the entry writes
  *   purged    channel, name               block that purged the key, and number of the purge
  *   purge     number                      its index key; the lowest number is forgotten first
+ *   skipped   channel                     the first block after the last missed one
  *   total     name                        a counter
  * </pre>
  *
  * <p>The <em>name</em> of a key in a collection is a truncated hash. If the keys that an entry
  * writes are unknown or too numerous, the name of its collection is used instead.
  *
- * <p>All index records except {@code block} and {@code purged} can be derived from the data, so
- * {@link #repair} can rebuild them.
+ * <p>All index records except {@code block}, {@code purged} and {@code skipped} can be derived from
+ * the data, so {@link #repair} can rebuild them.
  */
 final class TransientTables {
 
@@ -62,6 +63,7 @@ final class TransientTables {
   private static final String NAMES = "names\0";
   private static final String PURGED = "purged\0";
   private static final String PURGE = "purge\0";
+  private static final String SKIPPED = "skipped\0";
 
   /** The index key for the total size of all data. */
   private static final String BYTES = "total\0bytes";
@@ -237,6 +239,15 @@ final class TransientTables {
    */
   Optional<Long> purgingBlock(ChannelId channel, String name) {
     return index.get(PURGED + channel + SEPARATOR + name).map(purge -> number(purge, 0));
+  }
+
+  /** Returns the first block after the last one that the node has missed, or 0. */
+  long skippedTo(ChannelId channel) {
+    return index.get(SKIPPED + channel).map(block -> number(block, 0)).orElse(0L);
+  }
+
+  void rememberSkip(ChannelId channel, long next) {
+    index.put(SKIPPED + channel, digits(next));
   }
 
   // ---- key names

@@ -169,6 +169,14 @@ public final class MvTransientStore implements TransientStore, ThreadConfined, U
   }
 
   @Override
+  public void skippedTo(ChannelId channel, long next) {
+    call(file -> {
+      file.data().skippedTo(channel, next);
+      return true;
+    });
+  }
+
+  @Override
   public void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
     call(file -> {
       file.purge(channel, block, purges, writeSets);

@@ -419,6 +419,28 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("after a skip, data is found only if no skipped block can have purged it")
+  public void dataThatASkippedBlockCouldHavePurgedIsNotFound() {
+    try (TransientStore store = open(SPACE)) {
+      putWrites(store, 5, "before", "alice=1");
+      putWrites(store, 5, "unknown", "alice=2");
+      putWrites(store, 5, "slow", "alice=3");
+      putWrites(store, 9, "after", "alice=4");
+      store.put(OTHER, writes(5, "before", "secrets", "alice=1"), LONG, new TextWrites());
+      store.committed(CHANNEL, 6, List.of("before"));
+      store.skippedTo(CHANNEL, 9);
+      store.committed(CHANNEL, 9, List.of("slow"));
+      putWrites(store, 8, "late", "alice=5");
+
+      assertThat(Stream.of("before", "unknown", "late"))
+          .allSatisfy(txId -> assertThat(find(store, txId, "secrets")).isEmpty());
+      assertThat(writes(store, "slow")).isEqualTo("alice=3");
+      assertThat(writes(store, "after")).isEqualTo("alice=4");
+      assertThat(store.find(OTHER, "before", "chaincode", "secrets")).hasSize(1);
+    }
+  }
+
+  @Test
   @DisplayName("data that was stored without WriteSets is purged")
   public void dataThatWereStoredWithoutTheirKeysArePurged() {
     try (TransientStore store = open(SPACE)) {

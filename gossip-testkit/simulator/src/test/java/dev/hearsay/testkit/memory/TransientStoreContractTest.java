@@ -53,6 +53,7 @@ class TransientStoreContractTest {
     ACCEPTS_PURGED_KEYS("dataEndorsedBeforeAPurgeAreRefusedAfterIt"),
     CHECKS_ONLY_THE_FIRST_KEY("lateDataIsCheckedForEveryKey"),
     REJECTS_KEYS_PURGED_IN_OTHER_CHANNELS("lateDataOfOtherCollectionsIsAccepted"),
+    IGNORES_SKIPPED_BLOCKS("dataThatASkippedBlockCouldHavePurgedIsNotFound"),
     IGNORES_BLOCKS_WHEN_CLOSED("closedStoreRejectsEveryCall");
 
     private final String test;
@@ -221,6 +222,13 @@ class TransientStoreContractTest {
       }
       latestBlock = Math.max(latestBlock, block);
       of(channel).committed(channel, block, txIds);
+    }
+
+    @Override
+    public synchronized void skippedTo(ChannelId channel, long next) {
+      if (bug != Bug.IGNORES_SKIPPED_BLOCKS) {
+        of(channel).skippedTo(channel, next);
+      }
     }
 
     @Override

@@ -290,6 +290,11 @@ class PrivateDataHandlerTest {
     }
 
     @Override
+    public void skippedTo(ChannelId channel, long next) {
+      throw new UncheckedIOException("cannot write", new IOException());
+    }
+
+    @Override
     public void close() {}
   }
 
@@ -547,6 +552,19 @@ class PrivateDataHandlerTest {
             new PrivateDataElement(mixed, List.of(Bytes.utf8("bob"))),
             new PrivateDataElement(all, List.of(Bytes.EMPTY)));
     assertRefused("block 10 purged a key", push(CHANNEL, data("tx4", "alice carol")));
+  }
+
+  @Test
+  void dataThatASkippedBlockCouldHavePurgedIsNotReturned() throws InterruptedException {
+    PrivateDataHandler handler = handle(store);
+    done(push(CHANNEL, data("tx1", "alice")));
+    done(push(CHANNEL, data("tx2", "bob")));
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+    handler.committed(CHANNEL, 11, Bytes.utf8("tx2"));
+
+    PrivateDataDigest later = digest("tx2", 11, 0);
+    assertThat(request(endorser, digest("tx1", 9, 0), later))
+        .containsExactly(new PrivateDataElement(later, List.of(Bytes.utf8("bob"))));
   }
 
   /** Keeps data, but takes no notice of blocks until it works. */

@@ -87,6 +87,11 @@ public final class InMemoryTransientStore implements TransientStore {
   }
 
   @Override
+  public synchronized void skippedTo(ChannelId channel, long next) {
+    openData().skippedTo(channel, next);
+  }
+
+  @Override
   public synchronized void purge(
       ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
     openData().purge(channel, block, purges, writeSets);

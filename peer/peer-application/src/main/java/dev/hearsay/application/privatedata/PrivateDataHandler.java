@@ -43,9 +43,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -129,6 +131,9 @@ public final class PrivateDataHandler implements AutoCloseable {
 
   /** The blocks that the store has not processed yet. */
   private final WaitingBlocks waiting = new WaitingBlocks((long) maxWaitingKib << 10);
+
+  /** The number of the last block that was reported in each channel. */
+  private final Map<ChannelId, Long> lastBlocks = new ConcurrentHashMap<>();
 
   /** The most recent block notification that timed out. */
   private volatile CompletableFuture<Void> late = CompletableFuture.completedFuture(null);
@@ -360,11 +365,16 @@ public final class PrivateDataHandler implements AutoCloseable {
    * because the discarded blocks may have purged some of that data.
    */
   public void committed(ChannelId channel, long number, Bytes block) {
+    Long previous = lastBlocks.put(channel, number);
+    if (previous != null && BlockNumbers.isBelow(previous + 1, number)) {
+      skippedTo(channel, number);
+    }
     long begin = clock.get().elapsedNanos();
     List<Purge> purges =
         format.writeSets().map(writeSets -> writeSets.purges(block)).orElse(List.of());
     boolean keepsUp = storeHealthy && waiting.isEmpty();
-    waiting.add(new WaitingBlock(channel, number, format.txIds(block), purges));
+    waiting.add(
+        new WaitingBlock(channel, number, format.txIds(block), purges, /* isSkip= */ false));
     if (!late.isDone()) {
       return;
     }
@@ -376,6 +386,18 @@ public final class PrivateDataHandler implements AutoCloseable {
       awaitStore(channel, call);
     }
     reportTime(channel, PrivateDataStep.PURGE, begin);
+  }
+
+  /**
+   * Notifies the store that the blocks before {@code next} were missed, so that it stops serving
+   * the data that they may have purged. {@link #committed} notices a gap between two calls, so call
+   * this method only for a gap before the first block after a start.
+   */
+  public void skippedTo(ChannelId channel, long next) {
+    waiting.add(new WaitingBlock(channel, next, List.of(), List.of(), /* isSkip= */ true));
+    if (late.isDone()) {
+      awaitStore(channel, processWaitingBlocks());
+    }
   }
 
   private void awaitStore(ChannelId channel, CompletableFuture<Void> call) {
@@ -402,6 +424,10 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   private void notifyStore(WaitingBlock block) {
+    if (block.isSkip()) {
+      store.skippedTo(block.channel(), block.number());
+      return;
+    }
     store.committed(block.channel(), block.number(), block.txIds());
     if (!block.purges().isEmpty()) {
       store.purge(

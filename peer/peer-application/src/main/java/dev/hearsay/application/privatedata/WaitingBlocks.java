@@ -32,15 +32,21 @@ final class WaitingBlocks {
     this.maxBytes = maxBytes;
   }
 
-  /** The information that a transient store needs about a block. */
-  record WaitingBlock(ChannelId channel, long number, List<String> txIds, List<Purge> purges) {
+  /**
+   * The information that a transient store needs about a block.
+   *
+   * @param isSkip whether this is only the news that the node has missed the preceding blocks
+   */
+  record WaitingBlock(
+      ChannelId channel, long number, List<String> txIds, List<Purge> purges, boolean isSkip) {
 
     /**
      * Returns a block with the highest possible number. Processing this block expires all data in
      * the channel.
      */
     static WaitingBlock afterAll(ChannelId channel) {
-      return new WaitingBlock(channel, BlockNumbers.HIGHEST, List.of(), List.of());
+      return new WaitingBlock(
+          channel, BlockNumbers.HIGHEST, List.of(), List.of(), /* isSkip= */ false);
     }
 
     private long bytes() {

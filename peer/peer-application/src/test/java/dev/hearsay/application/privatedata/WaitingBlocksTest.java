@@ -21,7 +21,11 @@ class WaitingBlocksTest {
 
   private static WaitingBlock block(ChannelId channel, long number, int transactions) {
     return new WaitingBlock(
-        channel, number, Collections.nCopies(transactions, "transaction"), List.of());
+        channel,
+        number,
+        Collections.nCopies(transactions, "transaction"),
+        List.of(),
+        /* isSkip= */ false);
   }
 
   @Test
