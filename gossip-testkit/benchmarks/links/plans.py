@@ -18,6 +18,7 @@ class Scenario:
     orgs = 1
     is_overload = False
     is_membership = False
+    has_one_source = False
     orderer_host = 0  # The orderer shares the first node's namespace.
 
     def copy_seconds(self, size):
@@ -57,10 +58,22 @@ class MembershipScenario(Scenario):
         return self.nodes + self.late
 
 
+@dataclass(frozen=True)
+class OneSourceScenario(Scenario):
+    """Only the first of two organizations has a leader, so the other one gets its blocks by state transfer."""
+    nodes: int = 4
+    rate: float = 1000
+    seconds: float = 30
+    orgs = 2
+    block_interval = 0.5  # seconds
+    has_one_source = True
+
+
 MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3), "C": OverloadScenario(),
-            "D": MembershipScenario(nodes=10, late=True), "E": MembershipScenario(nodes=12, orgs=6, block_interval=1)}
+            "D": MembershipScenario(nodes=10, late=True), "E": MembershipScenario(nodes=12, orgs=6, block_interval=1),
+            "F": OneSourceScenario()}
 DEFAULT_MEASURES = ("A", "B", "C")
-MEMBERSHIP_BLOCK_BYTES = 1000
+SMALL_BLOCK_BYTES = 1000
 
 # The default duration of each fault, in seconds. Faults run in this order, because a killed leader does not return.
 FAULTS = {"none": 30, "loss": 30, "freeze": 30, "cut": 30, "offline": 30, "throttle": 30,
@@ -96,10 +109,11 @@ class Contender:
     settings: dict | None = None  # the `hearsay` section of core.yaml
     direct: bool = False  # Every node fetches from the orderer.
     among_fabric: bool = False  # Only node 0 is a Hearsay node.
+    behind_fabric: bool = False  # Nodes 0, 2 and so on are Fabric peers: the first of two organizations.
     hearsay_gossips: bool = True
 
     def is_fabric(self, node):
-        return self.checkout is None or self.among_fabric and node > 0
+        return self.checkout is None or self.among_fabric and node > 0 or self.behind_fabric and node % 2 == 0
 
     def gossips(self, node):
         return not self.direct if self.is_fabric(node) else self.hearsay_gossips
@@ -114,6 +128,7 @@ def contenders(baseline=None, settings=None):
         "baseline": Contender("Hearsay, baseline", baseline),
         "fabric": Contender("Fabric, gossip"),
         "fabric-direct": Contender("Fabric, direct", direct=True),
+        "behind-fabric": Contender("Hearsay behind Fabric", CHECKOUT, settings, behind_fabric=True),
         "among-direct": Contender("Hearsay among direct peers", CHECKOUT, settings, direct=True, among_fabric=True),
         "among-direct-quiet": Contender("Hearsay among direct peers, no block gossip", CHECKOUT, settings,
                                         direct=True, among_fabric=True, hearsay_gossips=False),

@@ -44,6 +44,10 @@ def rows(measure, scenario, result):
     if scenario.is_membership:
         yield from _membership_rows(scenario, result)
         return
+    if scenario.has_one_source:
+        times = result["otherOrgSeconds"]
+        yield "Time until the other organization has a block, p50 / max", "{:.2f} / {:.2f} s", (median(times), max(times))
+        return
     if scenario.is_overload:
         yield from _overload_rows(scenario, result)
         return

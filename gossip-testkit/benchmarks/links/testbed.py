@@ -76,6 +76,8 @@ class Testbed:
     def _core_yaml(self, node, directory):
         elects = bool(self.scenario.faults) and not self.contender.direct
         core = self.channel.core_yaml(node, directory, self.contender, elects)
+        if self.scenario.has_one_source:
+            core["peer"]["gossip"]["orgLeader"] = node == 0
         if self.scenario.is_membership:
             # This setting only determines how often the number of known peers is reported.
             core["peer"]["gossip"]["membershipTrackerInterval"] = "100ms"
