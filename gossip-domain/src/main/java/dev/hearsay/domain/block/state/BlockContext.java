@@ -8,6 +8,8 @@ import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.id.ChannelId;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -25,9 +27,16 @@ public record BlockContext(
     BlockGate gate,
     Supplier<BlockExtension> attached) {
 
-  /** Returns the interval at which old blocks expire and gaps are checked. */
+  private static final int SWEEPS_PER_LIFETIME = 100;
+
+  /**
+   * Returns the interval at which old blocks expire and gaps are checked. Raising only the time to
+   * live or only the pull interval does not lengthen it.
+   */
   public Duration sweepInterval() {
-    return settings.pull().pullInterval();
+    return Collections.min(
+        List.of(
+            settings.pull().pullInterval(), settings.store().ttl().dividedBy(SWEEPS_PER_LIFETIME)));
   }
 
   /** Returns the reporter of this channel's block events. */

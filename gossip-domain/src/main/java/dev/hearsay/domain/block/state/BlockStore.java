@@ -14,9 +14,7 @@ import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.msgstore.MessageStoreSettings;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +56,6 @@ public final class BlockStore implements MemoryBudget.Holder {
 
   private final BlockWindow<Item> window;
   private final BlockSettings.Store bounds;
-  private final Duration maxAge;
   private final int maxNames;
   private final Randomness randomness;
   private final MemoryBudget budget;
@@ -71,8 +68,6 @@ public final class BlockStore implements MemoryBudget.Holder {
     BlockSettings.Store store = settings.store();
     int distance = store.maxBlockCount() == 0 ? Integer.MAX_VALUE : store.maxBlockCount();
     this.bounds = store;
-    this.maxAge =
-        Collections.max(List.of(store.ttl(), settings.pull().pullInterval())).multipliedBy(2);
     this.window =
         new BlockWindow<>(new MessageStoreSettings(distance, store.maxBytes(), store.ttl()));
     this.maxNames = settings.pull().limits().maxDigests();
@@ -202,14 +197,15 @@ public final class BlockStore implements MemoryBudget.Holder {
 
   /**
    * Returns the store's total size and the age of its oldest block, each with its limit. The limit
-   * reported for the age is twice the time to live of a block, or twice the interval at which
-   * blocks expire if that is longer.
+   * reported for the age is twice the time to live of a block.
    */
   public List<ResourceUsage> usages(Now now) {
     return List.of(
         new ResourceUsage("bytes of cached blocks", window.bytes(), bounds.maxBytes()),
         new ResourceUsage(
-            "age of a cached block in ms", window.age(now).toMillis(), maxAge.toMillis()));
+            "age of a cached block in ms",
+            window.age(now).toMillis(),
+            bounds.ttl().multipliedBy(2).toMillis()));
   }
 
   public void expire(Now now) {

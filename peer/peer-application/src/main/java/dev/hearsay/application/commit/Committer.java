@@ -562,6 +562,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   }
 
   /** Returns whether blocks are stored at all. */
+  @Override
   public boolean isStored() {
     return storage.isStored();
   }

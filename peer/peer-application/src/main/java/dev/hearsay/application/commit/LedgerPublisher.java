@@ -84,8 +84,7 @@ public final class LedgerPublisher {
         case RefusedBlockException refused -> Optional.ofNullable(refused.getMessage());
         case IllegalStateException stopped when isLeftOrLeaving(channel) ->
             throw new UnknownChannelException(channel);
-        case IllegalStateException full when isWaiting(channel) ->
-            Optional.ofNullable(full.getMessage());
+
         case LedgerWriteException unstored -> Optional.ofNullable(unstored.getMessage());
         case RuntimeException reason -> throw reason;
         case null, default -> throw failed;
@@ -111,9 +110,5 @@ public final class LedgerPublisher {
           throw new ForkedBlockException(
               channel, number, "the ledger has another block with this number");
         });
-  }
-
-  private boolean isWaiting(ChannelId channel) {
-    return channels.find(channel).filter(joined -> !joined.waiting().isEmpty()).isPresent();
   }
 }

@@ -17,6 +17,7 @@ import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -218,26 +220,35 @@ public final class CatchUp implements FetchTarget {
   }
 
   /**
-   * Returns the lowest waiting block at which a new ledger could start. An orderer can sign a block
-   * with any number, so a peer must have committed the block, and another block must extend it.
+   * Returns the lowest waiting block at which a new ledger could start. A peer must have committed
+   * that block.
    */
   private Optional<Item> lateStart() {
     List<Item> waiting = ledger.isNew() ? follower.waitingBlocks() : List.of();
-    for (int i = 1; i < waiting.size(); i++) {
-      Item first = waiting.get(i - 1);
-      Item next = waiting.get(i);
-      if (next.number() == first.number() + 1
-          && ports
-              .crypto()
-              .linkOf(next.block())
-              .follows(next.number(), ports.crypto().linkOf(first.block()).hash())) {
-        boolean isCommitted = isBelow(first.number(), ports.gossip().advertisedHeight());
-        return Optional.of(first)
-            .filter(start -> !isRequiredBefore(start.number()))
-            .filter(start -> isCommitted && !ledger.lacksConfigurationFor(start.block()));
-      }
+    return IntStream.range(0, waiting.size())
+        .filter(index -> isCredible(waiting, index))
+        .mapToObj(waiting::get)
+        .findFirst()
+        .filter(start -> isBelow(start.number(), ports.gossip().advertisedHeight()))
+        .filter(start ->
+            !isRequiredBefore(start.number()) && !ledger.lacksConfigurationFor(start.block()));
+  }
+
+  /**
+   * An orderer can sign a block with any number, so another block must extend the block, unless the
+   * application has named it.
+   */
+  private boolean isCredible(List<Item> waiting, int index) {
+    Item block = waiting.get(index);
+    if (block.number() == ledger.requiredFrom() && block.number() != BlockNumbers.HIGHEST) {
+      return true;
     }
-    return Optional.empty();
+    return index + 1 < waiting.size()
+        && waiting.get(index + 1).number() == block.number() + 1
+        && ports
+            .crypto()
+            .linkOf(waiting.get(index + 1).block())
+            .follows(block.number() + 1, ports.crypto().linkOf(block.block()).hash());
   }
 
   private boolean isNextForked() {
@@ -274,24 +285,30 @@ public final class CatchUp implements FetchTarget {
   }
 
   private String waysOut() {
-    Optional<Item> afterGap = follower.waitingBlocks().stream().findFirst();
-    long resumesAt =
-        isBeforeJoinBlock() ? ledger.joinNumber() : afterGap.map(Item::number).orElse(height + 1);
     String policy = "pass GapPolicy.startAt or GapPolicy.skip to NodeBuilder.channel";
     if (isBeforeJoinBlock()) {
       return "start a peer that has it, or, to continue at the join block, " + policy;
     }
-    String joinBlock =
-        "pass a newer configuration block to 'hearsay channel join' or, in an application, to"
-            + " NodeBuilder.channel";
-    return afterGap
+    Optional<Item> afterGap = follower.waitingBlocks().stream().findFirst();
+    String configuration =
+        afterGap
             .map(Item::block)
             .filter(ledger::lacksConfigurationFor)
             .map(this::describeConfiguration)
-            .orElse("")
-        + (isRequiredBefore(resumesAt)
-            ? "start a peer that has it, or, to do without it, " + policy + ", or " + joinBlock
-            : "if no peer or orderer has it, or this node cannot verify it, " + joinBlock);
+            .orElse("");
+    String joinBlock =
+        "pass a newer configuration block to 'hearsay channel join' or, in an application, to"
+            + " NodeBuilder.channel";
+    if (!isRequiredBefore(afterGap.map(Item::number).orElse(height + 1))) {
+      return configuration
+          + "if no peer or orderer has it, or this node cannot verify it, "
+          + joinBlock;
+    }
+    boolean isPolicyEnough = configuration.isEmpty() && (ledger.isNew() || !ledger.isStored());
+    String withJoinBlock = ledger.isStored() ? joinBlock + ", and also " + policy : joinBlock;
+    return configuration
+        + "start a peer that has it, or, to do without it, "
+        + (isPolicyEnough ? policy : withJoinBlock);
   }
 
   private String describeConfiguration(Bytes afterGap) {

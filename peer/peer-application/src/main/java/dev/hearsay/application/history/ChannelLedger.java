@@ -34,6 +34,9 @@ public interface ChannelLedger {
   /** Returns whether a later block shows that a configuration lies between the ledger and it. */
   boolean lacksConfigurationFor(Bytes block);
 
+  /** Returns whether the node keeps the channel's blocks. */
+  boolean isStored();
+
   /**
    * Returns the number of the last configuration before a block, or 0 if the block does not say.
    */

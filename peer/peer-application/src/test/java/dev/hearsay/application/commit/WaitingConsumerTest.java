@@ -10,6 +10,8 @@ import dev.hearsay.application.testing.ChannelFixture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a channel without a ledger whose application publishes above a missing block. */
 class WaitingConsumerTest extends ChannelFixture {
@@ -60,5 +62,22 @@ class WaitingConsumerTest extends ChannelFixture {
 
     await(publishing);
     assertThat(gossip.reportedHeight).isEqualTo(6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"C...., false, false, true", "C...., true, true, true", "C..C., false, true, false"})
+  void adviceNamesOnlyTheStepsThatHelp(
+      String kinds, boolean hasLedger, boolean needsJoinBlock, boolean needsPolicy) {
+    store = hasLedger ? store : LedgerStore.none();
+    Chain chain = Chain.of(kinds);
+    ChannelLifecycle channel = join(chain, 0);
+    channel.committer().requireFrom(0);
+    deliver(chain, 1);
+    gossip.deliver(chain.signed(4, 0));
+    loop.advance(40);
+
+    assertThat(channel.waiting()).startsWith("block 2 ");
+    assertThat(channel.waiting().contains("newer configuration block")).isEqualTo(needsJoinBlock);
+    assertThat(channel.waiting().contains("GapPolicy")).isEqualTo(needsPolicy);
   }
 }

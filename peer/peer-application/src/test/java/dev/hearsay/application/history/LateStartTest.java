@@ -57,6 +57,16 @@ class LateStartTest extends ChannelFixture {
   }
 
   @Test
+  void ledgerStartsAtTheConsumersFirstBlockWithoutWaitingForAnother() {
+    gossip.peer("recent", 4, 5, CHAIN::block);
+    join(CHAIN, 0).committer().requireFrom(4);
+    deliver(CHAIN, 4);
+    loop.advance(16);
+
+    assertThat(ledger.blocks).containsOnlyKeys(0L, 4L);
+  }
+
+  @Test
   void signaturesInTheGapAreVerifiedEvenIfTheFirstAppendWasDelayed() {
     listeners.add(
         new CommitListener() {
