@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.NumberedFile;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileAccess;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -155,7 +156,7 @@ public final class DataDirectory {
   }
 
   /**
-   * Creates a node's directory if it does not exist, and records its owner.
+   * Creates a node's directory if it does not exist, records its owner, and locks other users out.
    *
    * @param folder the directory that {@link #find} returned
    * @param msp the node's MSP directory
@@ -163,6 +164,8 @@ public final class DataDirectory {
   public static void claim(Path folder, String mspId, Path msp) {
     Optional<String> node = nameOf(mspId, msp);
     Optional<String> owner = ownerOf(folder);
+    Stream.concat(Stream.of(folder, folder.resolve(OWNER)), list(channels(folder)))
+        .forEach(FileAccess.GROUP::restrict);
     if (node.isEmpty() || owner.equals(node)) {
       return;
     }
@@ -176,6 +179,7 @@ public final class DataDirectory {
           owner.get());
     }
     try {
+      FileAccess.GROUP.createDirectory(folder);
       DurableFiles.writeAtomically(folder.resolve(OWNER), OWNER + ".part", Bytes.utf8(node.get()));
       DurableFiles.forceDirectoryEntry(folder.resolve(OWNER));
     } catch (IOException unwritable) {

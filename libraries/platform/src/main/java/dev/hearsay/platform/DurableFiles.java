@@ -38,14 +38,16 @@ public final class DurableFiles {
   /**
    * Creates or replaces a file atomically, so that a crash leaves either the old or the new
    * content. If this method fails, the file is unchanged. Call {@link #forceDirectoryEntry}
-   * afterward to make the change durable.
+   * afterward to make the change durable. Other users cannot read the file.
    *
    * @param temporaryName the name of a file in the same directory that may be overwritten
    */
   public static void writeAtomically(Path file, String temporaryName, Bytes content)
       throws IOException {
     createFolders(file.toAbsolutePath().resolveSibling(""));
-    Path temporary = Files.write(file.resolveSibling(temporaryName), content.toArray());
+    Path temporary = file.resolveSibling(temporaryName);
+    FileAccess.GROUP.create(temporary);
+    Files.write(temporary, content.toArray());
     force(temporary);
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }

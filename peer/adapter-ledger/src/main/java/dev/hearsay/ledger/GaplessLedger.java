@@ -13,6 +13,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileAccess;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -121,9 +122,9 @@ final class GaplessLedger implements Ledger {
 
   private void copyStart(long length) throws IOException {
     BlockLog.delete(unfinished);
+    FileAccess.GROUP.create(unfinished);
     try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ);
-        FileChannel to =
-            FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        FileChannel to = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
       WorkMeter meter = new WorkMeter("MiB", QUIET_TIME);
       for (long at = 0; at < length; ) {
         reportCopy(meter, at >> 20, length >> 20);

@@ -8,6 +8,7 @@ import dev.hearsay.domain.privatedata.Table;
 import dev.hearsay.domain.privatedata.TransientData;
 import dev.hearsay.domain.privatedata.TransientEntry;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileAccess;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,7 @@ final class StoreFile {
    */
   static StoreFile open(Path path, long maxBytes) {
     try {
-      PrivateFile.create(path);
+      create(path);
       Path file = path.toRealPath();
       if (!OPEN.add(file)) {
         throw new MVStoreException(DataUtils.ERROR_FILE_LOCKED, "it is open in this process");
@@ -135,7 +136,7 @@ final class StoreFile {
 
   private void copyTo(Path copy, long maxBytes) throws IOException {
     Files.deleteIfExists(copy);
-    PrivateFile.create(copy);
+    create(copy);
     StoreFile target = start(copy, maxBytes);
     try {
       target.copy(entries, target.entries);
@@ -282,5 +283,13 @@ final class StoreFile {
   void abandon() {
     store.closeImmediately();
     OPEN.remove(file);
+  }
+
+  /** Creates a file that only its owner can read, along with its directory. */
+  private static void create(Path file) throws IOException {
+    FileAccess.OWNER.createDirectory(file.toAbsolutePath().resolveSibling(""));
+    if (FileAccess.OWNER.create(file)) {
+      DurableFiles.forceOrDelete(file);
+    }
   }
 }

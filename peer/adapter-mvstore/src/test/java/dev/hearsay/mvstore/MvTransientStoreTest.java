@@ -111,7 +111,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "needs POSIX permissions")
-  void onlyTheOwnerCanReadTheFile() throws IOException {
+  void onlyTheOwnerCanReadTheFileAndAnExistingDirectoryKeepsItsMode() throws IOException {
     open(SPACE).close();
     assertThat(permissions(file())).isEqualTo("rw-------");
     assertThat(permissions(folder())).isEqualTo("rwx------");
@@ -120,7 +120,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
     Files.setPosixFilePermissions(folder(), PosixFilePermissions.fromString("rwxr-xr-x"));
     open(SPACE).close();
     assertThat(permissions(file())).isEqualTo("rw-------");
-    assertThat(permissions(folder())).isEqualTo("rwx------");
+    assertThat(permissions(folder())).isEqualTo("rwxr-xr-x");
   }
 
   /** Without the capability FOWNER, even root cannot change the mode of another user's file. */

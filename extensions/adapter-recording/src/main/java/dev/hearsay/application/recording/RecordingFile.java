@@ -4,6 +4,7 @@ package dev.hearsay.application.recording;
 import dev.hearsay.application.recording.ReplayReport.Ending;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.platform.FileAccess;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -17,8 +18,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -77,21 +76,13 @@ final class RecordingFile implements AutoCloseable {
           Files.newByteChannel(
               file,
               Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              ownerOnly(file)));
+              FileAccess.OWNER.attributesOf(file)));
     } catch (FileAlreadyExistsException exists) {
       throw new UncheckedIOException(
           file + " already exists; move it aside or specify another file", exists);
     } catch (IOException failure) {
       throw new UncheckedIOException("cannot write " + file + ": " + failure, failure);
     }
-  }
-
-  private static FileAttribute<?>[] ownerOnly(Path file) {
-    return file.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-        }
-        : new FileAttribute<?>[] {};
   }
 
   /** Returns the codec for entries. */

@@ -7,10 +7,14 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileAccess;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +23,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,6 +143,7 @@ public final class BlockLog implements Ledger {
       Path file, long first, boolean isLedger, BiPredicate<Ledger, Bytes> configures) {
     try {
       SharedFile disk = SharedFile.locked(file);
+      restrictCompanions(file);
       try {
         BlockLogScan.ensureHeader(disk);
         BlockIndex index = new BlockIndex(file);
@@ -215,10 +221,10 @@ public final class BlockLog implements Ledger {
   private void saveCorruptTail(UnusableBlockLogException damaged) throws IOException {
     Path rest = FileNames.sibling(file, ".from-" + end);
     try {
-      Files.copy(
-          Channels.newInputStream(disk.channel().position(end)),
-          rest,
-          StandardCopyOption.REPLACE_EXISTING);
+      FileAccess.GROUP.create(rest);
+      try (OutputStream copy = Files.newOutputStream(rest)) {
+        Channels.newInputStream(disk.channel().position(end)).transferTo(copy);
+      }
       DurableFiles.force(rest);
     } catch (IOException noCopy) {
       damaged.addSuppressed(noCopy);
@@ -494,5 +500,21 @@ public final class BlockLog implements Ledger {
   private static UncheckedIOException failed(String what, Path file, IOException cause) {
     return new UncheckedIOException(
         "cannot " + what + " block log " + file + ": " + cause.getMessage(), cause);
+  }
+
+  /** Removes other users' access to the files of a log that are rarely or never opened. */
+  private static void restrictCompanions(Path log) {
+    Pattern names =
+        Pattern.compile(
+            Pattern.quote(String.valueOf(log.getFileName()))
+                + "(\\.(index|history|audit|old-\\d+|from-\\d+))+");
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(
+            log.toAbsolutePath().resolveSibling(""),
+            file -> names.matcher(String.valueOf(file.getFileName())).matches())) {
+      files.forEach(FileAccess.GROUP::restrict);
+    } catch (IOException | DirectoryIteratorException unlisted) {
+      // The log is usable even if its directory cannot be listed.
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.application.ledger;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileAccess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.AsynchronousFileChannel;
@@ -63,7 +64,7 @@ final class SharedFile implements AutoCloseable {
 
   /** Opens a file, creating it if necessary. */
   SharedFile(Path path) throws IOException {
-    boolean isNew = Files.notExists(path);
+    boolean isNew = FileAccess.GROUP.create(path);
     this.main = new RandomAccessFile(path.toFile(), "rw");
     try {
       this.path = path.toRealPath();

@@ -16,13 +16,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +57,33 @@ class BlockLogTest {
     }
 
     assertThat(numbers()).containsExactly(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs POSIX permissions")
+  void otherUsersCannotReadTheLogOrItsCompanions() throws IOException {
+    write(1);
+    assertThat(modeOf("blocks.log")).endsWith("---");
+    assertThat(modeOf("blocks.log.index")).endsWith("---");
+
+    List<String> companions =
+        List.of("blocks.log.old-1", "blocks.log.history.index", "blocks.log.from-7");
+    for (String name : Stream.concat(companions.stream(), Stream.of("blocks.log.txt")).toList()) {
+      Files.setPosixFilePermissions(
+          Files.createFile(folder.resolve(name)), PosixFilePermissions.fromString("r--r--r--"));
+    }
+    Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-rw-r--"));
+    open().close();
+
+    assertThat(modeOf("blocks.log")).isEqualTo("rw-rw----");
+    assertThat(companions).allSatisfy(name -> assertThat(modeOf(name)).isEqualTo("r--r-----"));
+    assertThat(modeOf("blocks.log.txt")).isEqualTo("r--r--r--");
+  }
+
+  private String modeOf(String name) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(name)));
   }
 
   @Test
