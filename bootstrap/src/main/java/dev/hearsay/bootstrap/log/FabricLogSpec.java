@@ -38,10 +38,10 @@ final class FabricLogSpec {
   private static final int MAX_LOGGERS = 5_000;
 
   /**
-   * The gRPC logger. Its output below WARN is rarely useful, so it stays at WARN unless it is
-   * configured by name.
+   * The loggers of the network libraries, which log the contents of messages below INFO. They stay
+   * at WARN unless they are configured by name.
    */
-  private static final String TRANSPORT = "io.grpc";
+  static final List<String> TRANSPORTS = List.of("io.grpc", "io.netty");
 
   /** The key under which the applied specification is stored in the logger context. */
   private static final String APPLIED = FabricLogSpec.class.getName();
@@ -107,6 +107,19 @@ final class FabricLogSpec {
     };
   }
 
+  /** Raises the network libraries' levels to INFO, and returns whether any level was lower. */
+  boolean hideMessageContents() {
+    List<String> verbose =
+        levels.entrySet().stream()
+            .filter(entry ->
+                TRANSPORTS.stream().anyMatch(entry.getKey()::startsWith)
+                    && !entry.getValue().isGreaterOrEqual(Level.INFO))
+            .map(Map.Entry::getKey)
+            .toList();
+    verbose.forEach(name -> levels.put(name, Level.INFO));
+    return !verbose.isEmpty();
+  }
+
   /** Sets the levels of all loggers, including those that the specification does not mention. */
   void apply(LoggerContext logging) {
     Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -114,7 +127,7 @@ final class FabricLogSpec {
     logging.getLoggerList().stream()
         .filter(logger -> logger != root)
         .forEach(logger -> logger.setLevel(null));
-    logging.getLogger(TRANSPORT).setLevel(Level.WARN);
+    TRANSPORTS.forEach(name -> logging.getLogger(name).setLevel(Level.WARN));
     LOGGERS.forEach((own, fabrics) ->
         logging.getLogger(own).setLevel(mostVerbose(fabrics.stream().map(this::levelOf).toList())));
     applyNamedLevels(logging);

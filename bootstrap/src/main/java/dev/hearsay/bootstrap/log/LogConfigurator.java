@@ -113,7 +113,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
 
   /** Sets the log levels, and returns whether an environment variable specified them. */
   static boolean setLevels(LoggerContext logging, Map<String, String> environment) {
-    logging.getLogger("io.grpc").setLevel(Level.WARN);
+    FabricLogSpec.TRANSPORTS.forEach(name -> logging.getLogger(name).setLevel(Level.WARN));
     String level = environment.getOrDefault(LEVEL, "").strip();
     String spec = environment.getOrDefault(SPEC, "");
     boolean set =

@@ -34,6 +34,14 @@ public final class LogbackLevels implements LogLevels {
           "invalid logging specification '%s': %s".formatted(spec, malformed.getMessage()),
           malformed);
     }
+    if (parsed.hideMessageContents()) {
+      logging
+          .getLogger(LogbackLevels.class)
+          .warn(
+              "gRPC and Netty stay at INFO, because they would log blocks and private data; only {}"
+                  + " can lower their levels",
+              LogConfigurator.SPEC);
+    }
     parsed.apply(logging);
   }
 }

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FabricLogSpecTest {
   private final LoggerContext logging = new LoggerContext();
@@ -53,6 +55,23 @@ final class FabricLogSpecTest {
     assertThat(level("hearsay.node")).isEqualTo("INFO");
     assertThat(level("dev.hearsay.other")).isEqualTo("INFO");
     assertThat(level("io.grpc")).isEqualTo("WARN");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "debug",
+        "io=payload",
+        "io.grpc,io.netty=debug",
+        "io.grpc.netty.shaded,io.netty.handler=debug"
+      })
+  void levelsThatAreSetAtRuntimeLogNoMessageContents(String spec) {
+    new LogbackLevels(logging).activate(spec);
+
+    assertThat(
+            Stream.of(
+                "io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler", "io.netty.handler.codec"))
+        .allSatisfy(logger -> assertThat(level(logger)).isIn("INFO", "WARN"));
   }
 
   @Test

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who learns something from a node whose admin interface other machines can reach. */
 @Timeout(300)
@@ -80,6 +82,38 @@ class AdminAccessTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onLoopbackOnlyTheNodesUserMakesChanges(boolean hasDataDirectory) throws Exception {
+    folder.with("hearsay.adminAddress", "127.0.0.1:" + port);
+    if (!hasDataDirectory) {
+      Files.writeString(temporary.resolve("data"), "not a directory");
+    }
+    try (CommandInThread ignored = node();
+        HttpClient client = HttpClient.newHttpClient()) {
+      assertThat(statusOf(client, "GET /members", "Bearer")).isEqualTo(200);
+      assertThat(statusOf(client, "GET /logspec", "Bearer")).isEqualTo(200);
+      for (String request :
+          List.of("PUT /logspec", "PUT /channels/other", "DELETE /channels/mychannel")) {
+        assertThat(statusOf(client, request, "Bearer")).as(request).isEqualTo(403);
+      }
+
+      assertThat(ask("channel", "join", blockOf("mychannel")))
+          .doesNotContain("hearsay.adminTls", "admin token");
+      assertThat(ask("log", "a=nonsense")).contains("valid level");
+    }
+  }
+
+  private int statusOf(HttpClient client, String request, String proof) throws Exception {
+    String[] words = request.split(" ", 2);
+    HttpRequest sent =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
+            .header(AdminProof.HEADER, proof)
+            .method(words[0], BodyPublishers.noBody())
+            .build();
+    return client.send(sent, BodyHandlers.discarding()).statusCode();
+  }
+
   private String blockOf(String channel) {
     return folder.channels(channel).getFirst().file().toString();
   }
@@ -107,15 +141,7 @@ class AdminAccessTest {
                 "PUT /logspec",
                 "PUT /channels/other",
                 "DELETE /channels/mychannel")) {
-          String[] words = request.split(" ", 2);
-          HttpRequest sent =
-              HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
-                  .header(AdminProof.HEADER, proof)
-                  .method(words[0], BodyPublishers.noBody())
-                  .build();
-          assertThat(client.send(sent, BodyHandlers.discarding()).statusCode())
-              .as(request)
-              .isEqualTo(403);
+          assertThat(statusOf(client, request, proof)).as(request).isEqualTo(403);
         }
       }
     }

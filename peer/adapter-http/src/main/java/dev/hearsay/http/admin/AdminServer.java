@@ -68,8 +68,8 @@ import org.slf4j.LoggerFactory;
  * <p>Without TLS, the first two routes have no authentication, so only the operator should be able
  * to reach the address. Clients can publish blocks, but only blocks that the channel's orderers
  * have signed. All other routes are <em>restricted</em>. Unless the API is public, they are served
- * only to clients with a certificate, to local clients of a loopback address, or to clients that
- * can read the {@link AdminToken}.
+ * only to clients that have a certificate or can read the {@link AdminToken}. On a loopback
+ * address, any local client may also read the node's state.
  */
 public final class AdminServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
@@ -94,13 +94,16 @@ public final class AdminServer implements AutoCloseable {
 
   private final ScheduledExecutorService timer = Threads.timer("http-timer");
   private final Semaphore blockPermits = new Semaphore(MAX_CONCURRENT_BLOCKS);
-  private final AdminToken token = new AdminToken();
+
   private final PeerAdministration peer;
   private final int maxBlockBytes;
   private final Duration arrival;
 
   @SuppressWarnings("NullAway.Init") // Set by listen().
   private OperationsServer server;
+
+  @SuppressWarnings("NullAway.Init") // Set by listen().
+  private AdminToken token;
 
   /**
    * Creates a server that does not listen yet.
@@ -129,14 +132,17 @@ public final class AdminServer implements AutoCloseable {
       throws IOException {
     HttpsConfigurator tls = OperationsTls.configurator(security);
     boolean isLocal = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
-    boolean needsToken = tls == null && !isLocal && !isPublic;
+    token = new AdminToken(dataDirectory, maxBlockBytes);
     UnaryOperator<HttpHandler> restrict;
     if (tls != null) {
       restrict = UnaryOperator.identity();
-    } else if (isLocal) {
-      restrict = LocalRequests::only;
+    } else if (isPublic) {
+      restrict = isLocal ? LocalRequests::only : LocalRequests::withoutForeignOrigin;
     } else {
-      restrict = isPublic ? LocalRequests::withoutForeignOrigin : token::require;
+      restrict =
+          isLocal
+              ? handler -> LocalRequests.only(token.requireForChanges(handler))
+              : token::require;
     }
     Map<String, HttpHandler> handlers = new HashMap<>(state);
     handlers.replaceAll((path, handler) -> restrict.apply(handler));
@@ -144,13 +150,15 @@ public final class AdminServer implements AutoCloseable {
     handlers.put(
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
     server = OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
-    if (needsToken) {
-      try {
-        token.writeTo(dataDirectory.get());
-      } catch (Throwable failure) {
-        Closer.closeAfter(failure, this);
-        throw failure;
+    try {
+      if (tls == null && !isLocal && !isPublic && token.write().isEmpty()) {
+        LOG.warn(
+            "cannot write the admin token, so only 'hearsay publish' can use the admin API: set"
+                + " peer.fileSystemPath to a writable directory");
       }
+    } catch (Throwable failure) {
+      Closer.closeAfter(failure, this);
+      throw failure;
     }
   }
 
@@ -273,8 +281,8 @@ public final class AdminServer implements AutoCloseable {
       } else {
         JsonResponse.send(exchange, HTTP_OK, Map.of());
       }
-    } catch (SetupException unusable) {
-      sendError(exchange, HTTP_CONFLICT, String.valueOf(unusable.getMessage()));
+    } catch (SetupException | IllegalStateException unable) {
+      sendError(exchange, HTTP_CONFLICT, String.valueOf(unable.getMessage()));
     } catch (ForkedBlockException forked) {
       sendError(exchange, HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
     }

@@ -19,56 +19,81 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Admits the node's own user, on the node's own machine, to an admin API that listens on a
- * non-loopback address without TLS.
+ * Admits the node's own user, on the node's own machine, to an admin API without TLS.
  *
- * <p>A client's address proves nothing there, because a sidecar proxy makes every client look
- * local. Instead, the client proves that it can read a secret file in the node's data directory. A
- * refusal gives the path of that file. The client then sends an {@link AdminProof}.
+ * <p>A client's address proves nothing, because other users share the loopback interface, and a
+ * sidecar proxy makes every client look local. Instead, the client proves that it can read a secret
+ * file. A refusal gives the path of that file. The client then sends an {@link AdminProof}.
  *
  * <p>The secret changes with every start of the node. Thread-safe.
  */
 final class AdminToken implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-
   private final byte[] secret = new byte[AdminProof.SECRET_BYTES];
 
-  /** The file that holds the secret, or null if it has not been written. */
-  private volatile @Nullable Path file;
+  private final Supplier<Path> dataDirectory;
+  private final int maxRequestBytes;
 
-  AdminToken() {
+  /** The file that holds the secret, or null if it has not been written. */
+  private @Nullable Path file;
+
+  /** The directory that replaces an unwritable data directory, or null if none is needed. */
+  private @Nullable Path temporaryDirectory;
+
+  /**
+   * Creates a secret, which is not written to a file until a client needs it.
+   *
+   * @param maxRequestBytes how much of a refused request is read, so that the client gets the
+   *     response instead of a connection reset
+   */
+  AdminToken(Supplier<Path> dataDirectory, int maxRequestBytes) {
+    this.dataDirectory = dataDirectory;
+    this.maxRequestBytes = maxRequestBytes;
     new SecureRandom().nextBytes(secret);
   }
 
-  /** Writes the secret to a file that only its owner can read. Logs a warning if that fails. */
-  void writeTo(Path directory) {
-    try {
-      DurableFiles.createFolders(directory);
-      // On POSIX systems, a temporary file is created without permissions for other users.
-      Path unfinished = Files.createTempFile(directory, AdminProof.FILE_NAME, ".part");
+  /**
+   * Writes the secret if necessary, and returns its file. Returns empty if no directory is
+   * writable.
+   */
+  synchronized Optional<Path> write() {
+    // Operating systems delete old temporary files.
+    if (file == null || (temporaryDirectory != null && Files.notExists(file))) {
       try {
-        Files.write(unfinished, secret);
-        file =
-            Files.move(
-                    unfinished,
-                    directory.resolve(AdminProof.FILE_NAME),
-                    StandardCopyOption.ATOMIC_MOVE)
-                .toAbsolutePath();
-      } finally {
-        Files.deleteIfExists(unfinished);
+        file = writeToDataOrTemporaryDirectory();
+      } catch (IOException unwritable) {
+        return Optional.empty();
       }
-    } catch (IOException e) {
-      LOG.warn(
-          "cannot write the admin token to {} ({}), so only 'hearsay publish' can use the admin"
-              + " API: set peer.fileSystemPath to a writable directory",
-          directory,
-          e.getClass().getSimpleName());
+    }
+    return Optional.of(file);
+  }
+
+  private Path writeToDataOrTemporaryDirectory() throws IOException {
+    try {
+      return writeTo(dataDirectory.get());
+    } catch (IOException unwritable) {
+      close();
+      temporaryDirectory = Files.createTempDirectory("hearsay-");
+      return writeTo(temporaryDirectory);
+    }
+  }
+
+  private Path writeTo(Path directory) throws IOException {
+    DurableFiles.createFolders(directory);
+    // On POSIX systems, a temporary file is created without permissions for other users.
+    Path unfinished = Files.createTempFile(directory, AdminProof.FILE_NAME, ".part");
+    try {
+      Files.write(unfinished, secret);
+      return Files.move(
+              unfinished, directory.resolve(AdminProof.FILE_NAME), StandardCopyOption.ATOMIC_MOVE)
+          .toAbsolutePath();
+    } finally {
+      Files.deleteIfExists(unfinished);
     }
   }
 
@@ -86,6 +111,12 @@ final class AdminToken implements AutoCloseable {
     };
   }
 
+  /** Works like {@link #require}, but lets any client read. */
+  HttpHandler requireForChanges(HttpHandler handler) {
+    HttpHandler restricted = require(handler);
+    return exchange -> (ReadOnly.isRead(exchange) ? handler : restricted).handle(exchange);
+  }
+
   private void refuse(HttpExchange exchange) throws IOException {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put(
@@ -93,21 +124,29 @@ final class AdminToken implements AutoCloseable {
         "run this command on the node's machine or in its container, as the node's user; access"
             + " from elsewhere requires hearsay.adminTls");
     InetAddress client = exchange.getRemoteAddress().getAddress();
-    Path written = file;
-    if (written != null
-        && (client.isLoopbackAddress() || client.equals(exchange.getLocalAddress().getAddress()))) {
-      json.put(AdminProof.FILE_FIELD, written.toString());
+    if (client.isLoopbackAddress() || client.equals(exchange.getLocalAddress().getAddress())) {
+      write()
+          .ifPresentOrElse(
+              written -> json.put(AdminProof.FILE_FIELD, written.toString()),
+              () ->
+                  json.put(
+                      "error",
+                      "the node cannot write its admin token; set peer.fileSystemPath to a writable"
+                          + " directory"));
+      var ignored = exchange.getRequestBody().skip(maxRequestBytes);
     }
     JsonResponse.send(exchange, HTTP_FORBIDDEN, json);
   }
 
   /** Deletes the file. */
   @Override
-  public void close() {
-    Path written = file;
+  public synchronized void close() {
     try {
-      if (written != null) {
-        Files.deleteIfExists(written);
+      if (file != null) {
+        Files.deleteIfExists(file);
+      }
+      if (temporaryDirectory != null) {
+        Files.deleteIfExists(temporaryDirectory);
       }
     } catch (IOException harmless) {
       // No server accepts this secret anymore.

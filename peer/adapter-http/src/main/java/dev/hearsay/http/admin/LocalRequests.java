@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class LocalRequests {
   private static final Pattern LOCAL_HOST =
-      Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d{1,5})?");
+      Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[(::|(0:){7})1])(:\\d{1,5})?");
 
   private LocalRequests() {}
 

@@ -6,9 +6,11 @@ import static dev.hearsay.http.operations.JsonResponse.sendError;
 import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
 import static java.net.HttpURLConnection.HTTP_OK;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.operations.JsonResponse;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** A wrapper for read-only resources. */
@@ -18,14 +20,17 @@ final class ReadOnly {
   /** Wraps a handler so that methods other than GET and HEAD are rejected with status 405. */
   static HttpHandler of(HttpHandler handler) {
     return exchange -> {
-      switch (exchange.getRequestMethod()) {
-        case "GET", "HEAD" -> handler.handle(exchange);
-        default -> {
-          exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-          sendError(exchange, HTTP_BAD_METHOD, "this resource is read-only");
-        }
+      if (isRead(exchange)) {
+        handler.handle(exchange);
+      } else {
+        exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+        sendError(exchange, HTTP_BAD_METHOD, "this resource is read-only");
       }
     };
+  }
+
+  static boolean isRead(HttpExchange exchange) {
+    return Set.of("GET", "HEAD").contains(exchange.getRequestMethod());
   }
 
   /** Returns a handler that serves a JSON object. */

@@ -8,7 +8,7 @@ public interface LogLevels {
   String spec();
 
   /**
-   * Sets the levels of all loggers.
+   * Sets the levels of all loggers, but never so that the contents of messages are logged.
    *
    * @throws IllegalArgumentException if the specification is malformed, in which case no levels are
    *     changed

@@ -2,6 +2,7 @@
 
 package dev.hearsay.http.operations;
 
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
 import com.sun.net.httpserver.HttpHandler;
@@ -30,8 +31,9 @@ import org.slf4j.LoggerFactory;
  * The operations endpoint of a node's process. It serves {@code /healthz}, {@code /readyz}, {@code
  * /version}, {@code /logspec} and, if metrics are enabled, {@code /metrics}.
  *
- * <p>With TLS, log levels and metrics require a client certificate. Without TLS, they are available
- * to any client that can connect.
+ * <p>With TLS, log levels and metrics require a client certificate. Without TLS, any client that
+ * can connect may read them, and only an endpoint on a loopback address lets clients change log
+ * levels.
  */
 public final class OperationsEndpoint implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -85,12 +87,15 @@ public final class OperationsEndpoint implements AutoCloseable {
             () -> health.problem().map(List::of).orElseGet(readinessProblems)));
     handlers.put(
         "/version", exchange -> OperationsHandlers.sendVersion(exchange, process.version()));
-    handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
+    InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
+    HttpHandler logSpec = new LogSpecHandler(process.logLevels());
+    boolean isLocal = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+    handlers.put(
+        "/logspec", tls != null || isLocal ? withCertificate(logSpec) : withoutPut(logSpec));
     if (settings.metrics()) {
       handlers.put("/metrics", withCertificate(metrics));
     }
     try {
-      InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
       OperationsServer server =
           OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
       return Optional.of(new OperationsEndpoint(server));
@@ -120,6 +125,20 @@ public final class OperationsEndpoint implements AutoCloseable {
     return exchange -> {
       if (exchange instanceof HttpsExchange tls && !hasCertificate(tls)) {
         exchange.sendResponseHeaders(HTTP_UNAUTHORIZED, -1);
+      } else {
+        handler.handle(exchange);
+      }
+    };
+  }
+
+  private static HttpHandler withoutPut(HttpHandler handler) {
+    return exchange -> {
+      if (exchange.getRequestMethod().equals("PUT")) {
+        JsonResponse.sendError(
+            exchange,
+            HTTP_FORBIDDEN,
+            "other machines can reach this endpoint, so changing log levels requires"
+                + " operations.tls.enabled; or run 'hearsay log' on the node's machine");
       } else {
         handler.handle(exchange);
       }

@@ -48,9 +48,13 @@ class OperationsEndpointTest {
   }
 
   private Optional<OperationsEndpoint> start(int port, boolean metrics) {
+    return start("127.0.0.1", port, metrics);
+  }
+
+  private Optional<OperationsEndpoint> start(String host, int port, boolean metrics) {
     OperationsSettings settings =
         new OperationsSettings(
-            new HttpAddress.On(new ListenAddress("127.0.0.1", port), "operations.listenAddress"),
+            new HttpAddress.On(new ListenAddress(host, port), "operations.listenAddress"),
             metrics,
             new HttpSecurity.Plaintext());
     return OperationsEndpoint.start(
@@ -103,6 +107,19 @@ class OperationsEndpointTest {
     endpoint = start(0, true).orElseThrow();
 
     assertThat(get("/metrics").statusCode()).isEqualTo(204);
+  }
+
+  @Test
+  void endpointThatOtherMachinesCanReachOnlyShowsTheLogLevels() throws Exception {
+    endpoint.close();
+    endpoint = start("0.0.0.0", 0, true).orElseThrow();
+    String before = get("/logspec").body();
+
+    HttpResponse<String> response = send("PUT", "/logspec", "{\"spec\": \"fatal\"}");
+
+    assertThat(response.statusCode()).isEqualTo(403);
+    assertThat(response.body()).contains("hearsay log");
+    assertThat(get("/logspec").body()).contains("spec").isEqualTo(before);
   }
 
   // ---- health
