@@ -192,6 +192,11 @@ final class ConfigValues {
         .invalid(reason, remedy);
   }
 
+  /** Returns the error for a key that has no default. */
+  SetupException missing(Key<?> key, String remedy) {
+    return new SetupException("%s: %s is not set; %s".formatted(file, key.path(), remedy));
+  }
+
   /**
    * Returns the configured keys that this version ignores, spelled as they are in the
    * configuration. Keys in the catalog come first, in catalog order.

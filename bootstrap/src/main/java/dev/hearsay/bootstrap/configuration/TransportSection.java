@@ -78,7 +78,14 @@ final class TransportSection {
   }
 
   private TransportSecurity security() {
-    if (!values.get(PeerKeys.TLS_ENABLED)) {
+    boolean isEnabled =
+        values
+            .find(PeerKeys.TLS_ENABLED)
+            .orElseThrow(() ->
+                values.missing(
+                    PeerKeys.TLS_ENABLED,
+                    "set it to true, or to false if all peers send blocks as plain text"));
+    if (!isEnabled) {
       return new TransportSecurity.Plaintext();
     }
     KeyFiles server = new KeyFiles(required(PeerKeys.TLS_CERT), required(PeerKeys.TLS_KEY));

@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** A folder with a configuration and an MSP folder, read with a given environment. */
 final class ConfigFolder {
+  private static final Pattern SETS_TLS = Pattern.compile("(?is)peer.*tls.*enabled");
+
   private final Path folder;
   private final Map<String, String> environment = new LinkedHashMap<>();
   private List<String> machineAddresses = List.of("192.0.2.7");
@@ -39,9 +42,14 @@ final class ConfigFolder {
     write(folder.resolve(name), "x");
   }
 
+  /** Reads a configuration, in which TLS is off unless the test sets the key. */
   PeerSettings read(String yaml) {
     write(path(), yaml);
-    return reader().read(path());
+    Map<String, String> variables = new LinkedHashMap<>(environment);
+    if (!SETS_TLS.matcher(yaml).find()) {
+      variables.putIfAbsent("CORE_PEER_TLS_ENABLED", "false");
+    }
+    return new PeerSettingsReader(variables, () -> machineAddresses).read(path());
   }
 
   PeerSettingsReader reader() {

@@ -35,6 +35,14 @@ class ConfigurationErrorsTest extends ConfigFixture {
   }
 
   @Test
+  void nodeDoesNotGuessWhetherToUseTls() {
+    config.variable("CORE_PEER_TLS_ENABLED", "");
+
+    assertThat(config.errorOf("peer: {tls: {cert: {file: server.crt}}}"))
+        .startsWith(config.path() + ": peer.tls.enabled is not set");
+  }
+
+  @Test
   void unknownKeyOfTheHearsaySectionIsReported() {
     config.variable("CORE_HEARSAY_PROVIDER", "bc");
 

@@ -89,6 +89,7 @@ class HomeDirectoryTest {
           localMspId: Org1MSP
           mspConfigPath: crypto/peerOrganizations/org1/peers/peer0.org1/msp
           gossip: {endpoint: '127.0.0.1:7051'}
+          tls: {enabled: false}
         """);
 
     run("crypto generate --out=~/crypto --org Org1MSP:1 --orderer-org OrdererMSP");
