@@ -60,7 +60,7 @@ public record BcCrypto(
   public static BcCrypto open(
       CryptoSettings settings, Path keystore, SignatureProvider provider, Instant now) {
     MspFolder folder = MspFolder.member(settings.mspFolder(), settings.mspId(), keystore);
-    Msp own = Msp.of(folder.configuration(), provider);
+    Msp own = Msp.ofDirectory(settings.mspFolder(), folder.configuration(), provider);
     SigningIdentity self = SigningIdentity.of(folder, own, provider, now);
     return open(folder, own, self, settings, provider, now);
   }
@@ -74,7 +74,7 @@ public record BcCrypto(
   public static BcCrypto open(
       CryptoSettings settings, PrivateKeySource keys, SignatureProvider provider, Instant now) {
     MspFolder folder = MspFolder.withoutKey(settings.mspFolder(), settings.mspId());
-    Msp own = Msp.of(folder.configuration(), provider);
+    Msp own = Msp.ofDirectory(settings.mspFolder(), folder.configuration(), provider);
     SigningIdentity self = SigningIdentity.of(folder, own, keys, provider, now);
     return open(folder, own, self, settings, provider, now);
   }
@@ -89,10 +89,11 @@ public record BcCrypto(
     warnAboutExpiredCas(folder.configuration(), now);
     List<Msp> direct =
         settings.trusted().stream()
-            .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
+            .map(org ->
+                Msp.ofDirectory(
+                    org.folder(), MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
-    CrlWarnings.ofDirectories(Stream.concat(Stream.of(own), direct.stream()))
-        .forEach(line -> LOG.warn("check the CRL in {}", line));
+
     return of(
         self,
         new TrustRegistry(own, direct, provider, settings.maxCachedMembers()),
@@ -118,15 +119,16 @@ public record BcCrypto(
       CryptoSettings settings, SigningFunction signer, SignatureProvider provider, Instant now) {
     Objects.requireNonNull(signer, "signer");
     MspFolder folder = MspFolder.withoutKey(settings.mspFolder(), settings.mspId());
-    Msp own = Msp.of(folder.configuration(), provider);
+    Msp own = Msp.ofDirectory(settings.mspFolder(), folder.configuration(), provider);
     SigningIdentity self = SigningIdentity.withSigner(folder, own, signer, provider, now);
     return open(folder, own, self, settings, provider, now);
   }
 
   /**
    * Loads an identity from a node's TLS files instead of an MSP directory. Every certificate with a
-   * chain to the CA bundle is a member of the organization. Channels keep Fabric's rules, so they
-   * accept neither RSA members nor blocks with RSA signatures.
+   * currently valid chain to the CA bundle is a member of the organization, unless a CRL in the
+   * bundle revokes it. Channels keep Fabric's rules, so they accept neither RSA members nor blocks
+   * with RSA signatures.
    *
    * @param mspId the organization's name, which must be the same on all of its nodes
    * @param certificate the node's certificate and any intermediates, in any order. None of them is
@@ -154,6 +156,7 @@ public record BcCrypto(
 
   private static BcCrypto of(
       SigningIdentity self, TrustRegistry trust, CertificateDates.@Nullable Validity earlierCa) {
+    trust.crlWarnings().forEach(line -> LOG.warn("check the CRL in {}", line));
     return new BcCrypto(
         new BcMessageCryptoService(self, trust, earlierCa), new BcSecurityAdvisor(trust), trust);
   }

@@ -259,7 +259,9 @@ public final class TrustRegistry implements ChannelConfigurations {
           yield switch (rejected.step()) {
             case DESERIALIZATION -> false;
             case FORMAT -> true;
-            case VALIDATION -> msps == localMsps;
+            case VALIDATION ->
+                msps == localMsps
+                    || (msps == direct && rejected.reason() == Rejection.REVOKED_IDENTITY);
           };
         }
       };

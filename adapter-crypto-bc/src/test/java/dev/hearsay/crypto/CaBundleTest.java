@@ -7,6 +7,7 @@ import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.tls.DraftCertificate;
@@ -49,8 +50,8 @@ final class CaBundleTest {
   /** The intended differences from PKIX. */
   enum Difference {
     NONE,
-    /** As in Fabric, a chain that was valid on the leaf's first day stays valid. */
-    VALID_WHEN_ISSUED,
+    /** As in Fabric, a peer whose clock is ahead may present a certificate from the future. */
+    FUTURE_LEAF,
     /**
      * As in Fabric, a trust anchor's dates and constraints count. PKIX uses only its name and key.
      */
@@ -122,10 +123,11 @@ final class CaBundleTest {
         refuses("intermediate expired before the leaf", ended.leaf("leaf"), root),
         refuses("intermediate valid only in between", middle.renewed(-5, -2).leaf("leaf"), root),
         refuses("future intermediate", middle.renewed(2, 90).leaf("leaf"), root),
-        accepts("intermediate expired since", middle.renewed(-50, -2).leaf("leaf"), root)
-            .unlikePkix(Difference.VALID_WHEN_ISSUED),
+        refuses("intermediate expired since", middle.renewed(-50, -2).leaf("leaf"), root),
+        refuses("root expired since", leaf, root.renewed(-50, -2))
+            .unlikePkix(Difference.ANCHOR_IS_CHECKED),
         accepts("future leaf", root.leaf("leaf").days(1, 80), root)
-            .unlikePkix(Difference.VALID_WHEN_ISSUED),
+            .unlikePkix(Difference.FUTURE_LEAF),
         refuses("future root", leaf, root.renewed(2, 90)).unlikePkix(Difference.ANCHOR_IS_CHECKED),
         refuses("renewed root expired", leaf, root.renewed(-5, -2))
             .unlikePkix(Difference.ANCHOR_IS_CHECKED),
@@ -182,17 +184,22 @@ final class CaBundleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-2, false", "-50, true"})
-  void cachedVerdictExpiresOnlyIfItReliedOnTheTime(int firstDay, boolean staysValid)
+  @CsvSource({"-2, false", "-50, false", "-50, true"})
+  void memberExpiresWithItsLastChain(int firstDay, boolean isRenewed)
       throws GeneralSecurityException {
     var root = root().days(firstDay, 5);
     var leaf = root.leaf("leaf");
-    BcCrypto node = node(List.of(), List.of(root));
-    assertThat(isMember(leaf, node)).isTrue();
+    BcCrypto node =
+        node(List.of(), isRenewed ? List.of(root, root.renewed(-1, 900)) : List.of(root));
+    ValidatedIdentity member =
+        ((IdentityVerdict.Valid) node.service().validate(identityOf(leaf))).identity();
 
     now = NOW.plus(Duration.ofDays(5)).plusSeconds(1);
 
-    assertThat(isMember(leaf, node)).isEqualTo(staysValid);
+    assertThat(isMember(leaf, node)).isEqualTo(isRenewed);
+    assertThat(member.isExpiredAt(now))
+        .as("whether the node drops the member")
+        .isEqualTo(!isRenewed);
   }
 
   private BcCrypto node(List<DraftCertificate> intermediates, List<DraftCertificate> bundle) {
@@ -207,10 +214,13 @@ final class CaBundleTest {
         directory, Stream.concat(Stream.of(first), rest.stream()).toList());
   }
 
-  private boolean isMember(DraftCertificate leaf, BcCrypto node) throws GeneralSecurityException {
+  private static PeerIdentity identityOf(DraftCertificate leaf) throws GeneralSecurityException {
     Bytes pem = PemBlock.encode(PemBlock.CERTIFICATE, leaf.certificate().getEncoded());
-    PeerIdentity identity = ParsedIdentity.of(new OrgId("shop"), pem).identity();
-    return node.service().validate(identity) instanceof IdentityVerdict.Valid valid
+    return ParsedIdentity.of(new OrgId("shop"), pem).identity();
+  }
+
+  private boolean isMember(DraftCertificate leaf, BcCrypto node) throws GeneralSecurityException {
+    return node.service().validate(identityOf(leaf)) instanceof IdentityVerdict.Valid valid
         && !valid.identity().isExpiredAt(now);
   }
 

@@ -6,7 +6,6 @@ import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -22,7 +21,6 @@ import java.util.Set;
  * @param admin whether the member is an administrator, either by role or because its certificate is
  *     listed as an admin certificate
  * @param certifiersIdentifier a hash of the chain of CAs that issued the certificate
- * @param acceptedUntil see {@link dev.hearsay.crypto.x509.ChainVerifier#acceptedUntil}
  */
 @InternalApi
 public record Member(
@@ -32,8 +30,7 @@ public record Member(
     String identifier,
     Set<Role> roles,
     boolean admin,
-    Bytes certifiersIdentifier,
-    Instant acceptedUntil) {
+    Bytes certifiersIdentifier) {
 
   /** Copies the set. */
   public Member {

@@ -19,6 +19,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemBlock;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The membership service provider (MSP) of one organization. It validates the identities of the
@@ -67,6 +69,7 @@ public final class Msp {
 
   private Msp(
       MspConfiguration configuration,
+      @Nullable List<MspPart> localFiles,
       ChannelLevel level,
       SignatureProvider provider,
       BiFunction<Authorities, Revocations, MspAuthorities> caRules) {
@@ -83,7 +86,7 @@ public final class Msp {
     this.provider = provider;
     this.level = level;
     var signatures = new CertificateSignatureVerifier(provider);
-    var revocations = Revocations.parse(configuration.revocations(), signatures);
+    var revocations = Revocations.parse(configuration.revocations(), localFiles, signatures);
     this.authorities = caRules.apply(configuration.authorities(), revocations);
     MspAuthorities tls = MspAuthorities.of(configuration.tlsAuthorities(), revocations);
     this.crlProblems =
@@ -126,7 +129,7 @@ public final class Msp {
   }
 
   /**
-   * Creates an MSP of the latest version, for a configuration from a local directory.
+   * Creates an MSP of the latest version.
    *
    * @throws CryptoConfigurationException if the configuration is invalid; the message identifies
    *     the invalid part
@@ -145,14 +148,37 @@ public final class Msp {
    */
   public static Msp of(
       MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
-    Msp msp = new Msp(configuration, level, provider, MspAuthorities::of);
+    Msp msp = new Msp(configuration, /* localFiles= */ null, level, provider, MspAuthorities::of);
     msp.checkAdmins(configuration.admins());
     return msp;
   }
 
-  /** Creates the MSP of a {@link PemIdentity}, which has no administrators, roles or CRLs. */
+  /**
+   * Creates the MSP of one of the node's own directories, in which every CRL applies.
+   *
+   * @param configuration the configuration that was read from the directory
+   * @throws CryptoConfigurationException if the configuration is invalid
+   */
+  public static Msp ofDirectory(
+      Path directory, MspConfiguration configuration, SignatureProvider provider) {
+    Msp msp =
+        new Msp(
+            configuration,
+            new MspFiles(directory).mayContainCrls(),
+            ChannelLevel.V3_0,
+            provider,
+            MspAuthorities::of);
+    msp.checkAdmins(configuration.admins());
+    return msp;
+  }
+
+  /** Creates the MSP of a {@link PemIdentity}, which has no administrators or roles. */
   static Msp ofBundle(
-      String mspId, Authorities bundle, SignatureProvider provider, InstantSource clock) {
+      String mspId,
+      Authorities bundle,
+      List<MspPart> files,
+      SignatureProvider provider,
+      InstantSource clock) {
     MspConfiguration configuration =
         new MspConfiguration(
             mspId,
@@ -164,6 +190,7 @@ public final class Msp {
             MspConfiguration.Hashes.DEFAULT);
     return new Msp(
         configuration,
+        files,
         ChannelLevel.V3_0,
         provider,
         (cas, revocations) -> MspAuthorities.ofBundle(cas, revocations, clock));
@@ -296,7 +323,8 @@ public final class Msp {
   private MspValidation validateLive(ParsedIdentity identity, Deserialization.Done done) {
     Optional<Rejected> rejection =
         done.chain() instanceof ChainVerifier.Valid(List<Certificate> chain)
-            ? ChainVerifier.problemWithLiveNames(chain)
+            ? authorities
+                .problemWithLiveNames(chain)
                 .map(Rejected::invalid)
                 .or(() -> authorities.checkRevocationOfLiveChain(chain))
             : Optional.empty();
@@ -344,19 +372,18 @@ public final class Msp {
     Set<Role> roles = units.rolesOf(certificate);
     return new Member(
         new ValidatedIdentity(
-            identity.pkiId(provider.hash()), identity.identity(), org, certificate.notAfter()),
+            identity.pkiId(provider.hash()), identity.identity(), org, authorities.endOf(chain)),
         key,
         certificate,
         org.mspId() + identityHash.hash(certificate.encoded()).toHex(),
         roles,
         roles.contains(Role.ADMIN) || admins.contains(certificate.encoded()),
-        certifiersIdentifier(chain),
-        ChainVerifier.acceptedUntil(chain));
+        certifiersIdentifier(chain));
   }
 
   /** Returns whether a member of a CA bundle must be validated again, because its chain expired. */
   public boolean isOutdated(Member member) {
-    return authorities.hasPassed(member.acceptedUntil());
+    return authorities.hasPassed(member.identity().expiresAt());
   }
 
   /**

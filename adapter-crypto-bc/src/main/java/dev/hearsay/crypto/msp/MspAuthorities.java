@@ -40,8 +40,9 @@ final class MspAuthorities {
     }
   }
 
-  private MspAuthorities(ChainVerifier chains, Revocations revocations) {
-    this.certificates = List.of();
+  private MspAuthorities(
+      List<Certificate> certificates, ChainVerifier chains, Revocations revocations) {
+    this.certificates = certificates;
     this.chains = chains;
     this.withIntermediates = Set.of();
     this.revocations = revocations;
@@ -52,10 +53,13 @@ final class MspAuthorities {
    * is checked only as part of a chain, so an unrelated or expired one does no harm.
    */
   static MspAuthorities ofBundle(Authorities bundle, Revocations revocations, InstantSource clock) {
-    ChainVerifier chains =
-        new ChainVerifier(
-            parse(bundle.roots()), parse(bundle.intermediates()), revocations.signatures());
-    return new MspAuthorities(chains.forBundle(clock), revocations);
+    List<Certificate> roots = parse(bundle.roots());
+    List<Certificate> intermediates = parse(bundle.intermediates());
+    ChainVerifier chains = new ChainVerifier(roots, intermediates, revocations.signatures());
+    return new MspAuthorities(
+        Stream.concat(roots.stream(), intermediates.stream()).toList(),
+        chains.forBundle(clock),
+        revocations);
   }
 
   private static List<Certificate> parse(List<MspPart> parts) {
@@ -134,8 +138,18 @@ final class MspAuthorities {
     return chains.verify(certificate);
   }
 
-  boolean hasPassed(Instant acceptedUntil) {
-    return chains.hasPassed(acceptedUntil);
+  boolean hasPassed(Instant end) {
+    return chains.hasPassed(end);
+  }
+
+  /** See {@link ChainVerifier#endOf}. */
+  Instant endOf(List<Certificate> chain) {
+    return chains.endOf(chain);
+  }
+
+  /** See {@link ChainVerifier#problemWithLiveNames}. */
+  Optional<String> problemWithLiveNames(List<Certificate> chain) {
+    return chains.problemWithLiveNames(chain);
   }
 
   /** Returns whether there are intermediate CAs below {@code authority}. */
@@ -153,7 +167,7 @@ final class MspAuthorities {
     return revocations.checkLiveChain(chain);
   }
 
-  /** Returns the roots and the intermediates, or nothing for a CA bundle. */
+  /** Returns the roots and the intermediates. */
   List<Certificate> all() {
     return certificates;
   }

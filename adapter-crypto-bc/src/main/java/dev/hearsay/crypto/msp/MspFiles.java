@@ -55,6 +55,8 @@ record MspFiles(Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(MspFiles.class);
   private static final int MAX_BYTES = 16 * 1024 * 1024;
   private static final int MAX_REPORTED = 5;
+  private static final int MAX_DEPTH = 8;
+  private static final int MAX_NESTED_FILES = 10_000;
 
   private static final Pattern LIST_NAME =
       Pattern.compile("(?i)[^.].*\\.(pem|crl|der|crt|cer)|crl.*");
@@ -102,13 +104,7 @@ record MspFiles(Path folder) {
    */
   List<MspPart> revocationLists(String name) {
     List<MspPart> lists = new ArrayList<>();
-    for (Path file : entries(folder.resolve(name))) {
-      if (Files.isDirectory(file)) {
-        if (mayHoldLists(file)) {
-          warn(file.toString(), "is a directory; move its CRLs directly into " + name);
-        }
-        continue;
-      }
+    for (Path file : files(folder.resolve(name))) {
       if (isDeadLink(file) && !isNamedLikeList(file)) {
         warn(file.toString(), "no such file");
         continue;
@@ -123,13 +119,46 @@ record MspFiles(Path folder) {
     return lists;
   }
 
-  /** Hidden directories belong to tools, such as the {@code ..data} of a Kubernetes volume. */
-  private static boolean mayHoldLists(Path subdirectory) {
-    try {
-      return !name(subdirectory).startsWith(".") && !entries(subdirectory).isEmpty();
-    } catch (CryptoConfigurationException unreadable) {
-      return false; // Only root can read lost+found.
+  /**
+   * Returns the files in which a node looks for CRLs. Unlike Fabric, it also reads the
+   * subdirectories of {@code crls}.
+   */
+  List<MspPart> mayContainCrls() {
+    Stream<MspPart> direct =
+        filesInAll(
+                SUBDIRECTORIES.stream().filter(name -> !name.equals(KEYSTORE)).map(folder::resolve))
+            .stream()
+            .map(file -> new MspPart(file.toString(), PemFile.read(file)));
+    return Stream.concat(direct, read(nestedInCrls(), MspFiles::withCrl).optional().stream())
+        .toList();
+  }
+
+  private static MspPart withCrl(MspPart part) {
+    if (RevocationList.countIn(part.content()) == 0) {
+      throw part.unusable("contains no revocation list", "remove it");
     }
+    return part;
+  }
+
+  private List<Path> nestedInCrls() {
+    return subdirectories(folder.resolve("crls"), MAX_DEPTH)
+        .flatMap(directory -> files(directory).stream())
+        .limit(MAX_NESTED_FILES)
+        .toList();
+  }
+
+  /**
+   * Hidden directories belong to tools, such as the {@code ..data} of a Kubernetes volume. Only
+   * root can read {@code lost+found}.
+   */
+  private static Stream<Path> subdirectories(Path directory, int depth) {
+    return entries(directory).stream()
+        .filter(entry ->
+            depth > 0
+                && Files.isDirectory(entry)
+                && Files.isReadable(entry)
+                && !name(entry).startsWith("."))
+        .flatMap(entry -> Stream.concat(Stream.of(entry), subdirectories(entry, depth - 1)));
   }
 
   private static MspPart withCertificate(MspPart part) {
@@ -137,9 +166,7 @@ record MspFiles(Path folder) {
       throw part.unusable(
           "contains no valid certificate", "provide one PEM block of type CERTIFICATE");
     }
-    if (RevocationList.countIn(part.content()) > 0) {
-      LOG.warn("{}: the CRL in this file is ignored; move it to the crls directory", part.origin());
-    }
+
     return part;
   }
 
@@ -239,10 +266,14 @@ record MspFiles(Path folder) {
     return BYTE_ORDER_MARKS.stream().anyMatch(start::startsWith);
   }
 
-  /** Returns the files in the MSP directory, its standard subdirectories and the keystore. */
+  /**
+   * Returns the files in the MSP directory, its standard subdirectories and the keystore, and all
+   * CRLs.
+   */
   List<Path> all(Path keystore) {
-    return filesInAll(
-        Stream.concat(Stream.of(folder, keystore), SUBDIRECTORIES.stream().map(folder::resolve)));
+    Stream<Path> directories =
+        Stream.concat(Stream.of(folder, keystore), SUBDIRECTORIES.stream().map(folder::resolve));
+    return Stream.concat(filesInAll(directories).stream(), nestedInCrls().stream()).toList();
   }
 
   private static List<Path> filesInAll(Stream<Path> directories) {

@@ -97,8 +97,7 @@ public record MspFolder(
 
   /**
    * Returns all files that {@link #member(Path, String, Path)} reads, whether or not they are
-   * usable. Symbolic links are included, but directories nested in the standard subdirectories are
-   * not.
+   * usable. Symbolic links and the files in subdirectories of {@code crls} are included.
    *
    * @throws CryptoConfigurationException if a directory cannot be read; the message identifies the
    *     directory

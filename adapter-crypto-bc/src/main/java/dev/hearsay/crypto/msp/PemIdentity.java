@@ -6,8 +6,8 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningKey;
-import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's identity and its organization, read from the three files that it also uses for TLS.
@@ -32,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 @InternalApi
 public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earlierCa) {
-  private static final Logger LOG = LoggerFactory.getLogger(PemIdentity.class);
 
   /** Reads the files as {@link dev.hearsay.crypto.BcCrypto#fromPem} describes. */
   public static PemIdentity read(
@@ -45,11 +42,19 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
     TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
     List<MspPart> chain = parts(certificate, pair.chain());
     List<X509Certificate> bundle = TlsFileReader.certificates(caBundle);
-    Stream.of(certificate, caBundle).distinct().forEach(PemIdentity::warnAboutCrl);
+    List<MspPart> files =
+        Stream.of(certificate, caBundle)
+            .distinct()
+            .map(file -> new MspPart(file.toString(), PemFile.read(file)))
+            .toList();
     List<MspPart> anchors = parts(caBundle, bundle);
     Msp msp =
         Msp.ofBundle(
-            mspId, new Authorities(anchors, chain.subList(1, chain.size())), provider, clock);
+            mspId,
+            new Authorities(anchors, chain.subList(1, chain.size())),
+            files,
+            provider,
+            clock);
 
     String fix =
         bundle.contains(pair.chain().getFirst())
@@ -67,19 +72,17 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
                     key.toString(),
                     "the key cannot be used for signing",
                     "convert it with 'openssl pkey'"));
+    // The node reports the expiration of its CA separately.
+    ValidatedIdentity self =
+        new ValidatedIdentity(
+            member.identity().pkiId(),
+            member.identity().identity(),
+            msp.org(),
+            member.certificate().notAfter());
     return new PemIdentity(
         msp,
-        new SigningIdentity(member.identity(), signer),
+        new SigningIdentity(self, signer),
         ChainExpiry.earlierCa(pair.chain(), bundle).orElse(null));
-  }
-
-  private static void warnAboutCrl(Path file) {
-    if (RevocationList.countIn(PemFile.read(file)) > 0) {
-      LOG.warn(
-          "{}: the CRL in this file is ignored, because PEM files have no revocation; use an MSP"
-              + " directory, or replace the CA",
-          file);
-    }
   }
 
   private static List<MspPart> parts(Path file, List<X509Certificate> certificates) {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The CRLs of an organization (identities §3.5). A CRL applies to a CA's certificates if it has the
@@ -20,8 +22,13 @@ import java.util.stream.IntStream;
  * applies everywhere. {@link #checkLiveChain} also accepts the weaker signatures that Fabric allows
  * on CRLs. It applies only to live identities, because ledgers can contain configurations and
  * signatures that such a CRL would invalidate, and must remain readable.
+ *
+ * @param local the CRLs in the node's own files, or null for an organization in a channel
  */
-record Revocations(List<RevocationList> lists, CertificateSignatureVerifier signatures) {
+record Revocations(
+    List<RevocationList> lists,
+    @Nullable LocalRevocations local,
+    CertificateSignatureVerifier signatures) {
 
   private static final String NO_CA =
       "this CRL revokes nothing, because %s; get a correct CRL from the CA, or delete this one if"
@@ -32,8 +39,14 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
    *
    * @throws CryptoConfigurationException if one of them is malformed
    */
-  static Revocations parse(List<MspPart> parts, CertificateSignatureVerifier signatures) {
-    return new Revocations(parts.stream().map(Revocations::parse).toList(), signatures);
+  static Revocations parse(
+      List<MspPart> parts,
+      @Nullable List<MspPart> localFiles,
+      CertificateSignatureVerifier signatures) {
+    return new Revocations(
+        parts.stream().map(Revocations::parse).toList(),
+        localFiles == null ? null : new LocalRevocations(localFiles, signatures),
+        signatures);
   }
 
   private static RevocationList parse(MspPart part) {
@@ -69,9 +82,10 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
   }
 
   private boolean isRevokedLeniently(Certificate certificate, Certificate issuer) {
-    return lists.stream()
-        .anyMatch(list ->
-            names(list, certificate, issuer) && list.isLenientlySignedBy(issuer, signatures));
+    return (local != null && local.isRevoked(certificate, issuer))
+        || lists.stream()
+            .anyMatch(list ->
+                names(list, certificate, issuer) && list.isLenientlySignedBy(issuer, signatures));
   }
 
   private static boolean names(RevocationList list, Certificate certificate, Certificate issuer) {
@@ -99,7 +113,7 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
       if (problem.isPresent()) {
         problems.add(new CrlProblem(index, part.origin(), problem.get()));
       }
-      if (RevocationList.countIn(part.content()) > 1) {
+      if (local == null && RevocationList.countIn(part.content()) > 1) {
         problems.add(
             new CrlProblem(
                 index,
@@ -108,7 +122,9 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
                     + " its own file or entry"));
       }
     }
-    return List.copyOf(problems);
+    return Stream.concat(
+            problems.stream(), local == null ? Stream.empty() : local.problems(authorities))
+        .toList();
   }
 
   private Optional<String> problemOf(RevocationList list, List<Certificate> authorities) {
@@ -117,16 +133,23 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
           "this CRL invalidates every member, as in Fabric, because it has no authority key"
               + " identifier; replace it with a CRL that has one");
     }
-    if (list.authorityKeyIdentifier().isEmpty()) {
-      return Optional.of(NO_CA.formatted("it does not name its CA by a key identifier"));
-    }
-    List<Certificate> named = authorities.stream().filter(list::refersTo).toList();
-    if (named.isEmpty()) {
-      return Optional.of(NO_CA.formatted("no CA has its authority key identifier"));
-    }
-    return named.stream().anyMatch(authority -> list.isLenientlySignedBy(authority, signatures))
+    boolean applies =
+        authorities.stream()
+            .filter(list::refersTo)
+            .anyMatch(authority -> list.isLenientlySignedBy(authority, signatures));
+    return applies || local != null
         ? Optional.empty()
-        : Optional.of(
-            NO_CA.formatted("its signature does not verify or has an unsupported algorithm"));
+        : Optional.of(whyUnsigned(list, authorities));
+  }
+
+  /** Explains why a CRL applies to none of the CAs. */
+  static String whyUnsigned(RevocationList list, List<Certificate> authorities) {
+    if (list.authorityKeyIdentifier().isEmpty()) {
+      return NO_CA.formatted("it does not name its CA by a key identifier");
+    }
+    return NO_CA.formatted(
+        authorities.stream().anyMatch(list::refersTo)
+            ? "its signature does not verify or has an unsupported algorithm"
+            : "no CA has its authority key identifier");
   }
 }

@@ -4,13 +4,10 @@ package dev.hearsay.crypto.x509;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.PrintableText;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1IA5String;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -27,7 +24,6 @@ import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
-import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,36 +141,77 @@ record CertificateExtensions(
         : List.of(GeneralNames.getInstance(encodedNames.toArray()).getNames());
   }
 
+  /** Returns the names that the constraints permit. An empty list restricts nothing. */
+  List<GeneralName> permittedNames() {
+    return bases(NameConstraints::getPermittedSubtrees);
+  }
+
+  /** Returns the names that the constraints exclude. */
+  List<GeneralName> excludedNames() {
+    return bases(NameConstraints::getExcludedSubtrees);
+  }
+
+  private List<GeneralName> bases(Function<NameConstraints, GeneralSubtree @Nullable []> part) {
+    return hasNameConstraints()
+        ? subtrees(part.apply(NameConstraints.getInstance(encodedConstraints.toArray()))).stream()
+            .map(GeneralSubtree::getBase)
+            .toList()
+        : List.of();
+  }
+
   /**
-   * Returns whether the name constraints permit the alternative names of all certificates in {@code
-   * chain}. As in Fabric, the check fails if it would take more than {@value #MAX_COMPARISONS}
-   * comparisons.
+   * Returns whether the constraints permit the alternative names in {@code chain} under RFC 5280.
    */
   boolean permitsNamesOf(List<Certificate> chain) {
+    return permits(namesOf(chain));
+  }
+
+  /**
+   * Works like {@link #permitsNamesOf}, for critical constraints on the types of names that Fabric
+   * does not compare.
+   */
+  boolean permitsOtherNamesOf(List<Certificate> chain) {
+    return !hasCriticalConstraints
+        || permits(
+            namesOf(chain).stream().filter(name -> !FabricNameConstraints.compares(name)).toList());
+  }
+
+  /** Returns whether there are too many names and constraints to compare them all. */
+  boolean needsTooManyComparisons(List<GeneralName> names) {
+    return (long) (permittedNames().size() + excludedNames().size()) * names.size()
+        > MAX_COMPARISONS;
+  }
+
+  private boolean permits(List<GeneralName> names) {
     if (!hasNameConstraints()) {
       return true;
     }
     try {
-      NameConstraints constraints = NameConstraints.getInstance(encodedConstraints.toArray());
-      List<GeneralName> names = namesOf(chain);
-      if ((long) count(constraints) * names.size() > MAX_COMPARISONS) {
+      if (needsTooManyComparisons(names)) {
         return false;
       }
-      PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
-      Set<Integer> unrestricted = typesMatchedWholly(constraints.getPermittedSubtrees());
-      for (GeneralName name : names) {
-        if (unrestricted.contains(name.getTagNo()) && !isComparable(name)) {
-          unrestricted.remove(name.getTagNo());
-        }
-      }
+      // An empty constraint permits every well-formed name of its type, but matches none in Bouncy
+      // Castle.
+      Set<Integer> unrestricted =
+          permittedNames().stream()
+              .filter(base ->
+                  base.getName() instanceof ASN1IA5String text && text.getString().isEmpty())
+              .map(GeneralName::getTagNo)
+              .filter(type ->
+                  names.stream()
+                      .allMatch(
+                          name -> name.getTagNo() != type || NameSyntax.hostOf(name).isPresent()))
+              .collect(Collectors.toSet());
       GeneralSubtree[] permitted =
-          subtrees(constraints.getPermittedSubtrees()).stream()
-              .filter(subtree -> !unrestricted.contains(subtree.getBase().getTagNo()))
+          permittedNames().stream()
+              .filter(base -> !unrestricted.contains(base.getTagNo()))
+              .map(GeneralSubtree::new)
               .toArray(GeneralSubtree[]::new);
+      PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
       if (permitted.length > 0) {
         validator.intersectPermittedSubtree(permitted);
       }
-      subtrees(constraints.getExcludedSubtrees()).forEach(validator::addExcludedSubtree);
+      excludedNames().forEach(base -> validator.addExcludedSubtree(new GeneralSubtree(base)));
       for (GeneralName name : names) {
         validator.checkPermitted(name);
         validator.checkExcluded(name);
@@ -185,58 +222,7 @@ record CertificateExtensions(
     }
   }
 
-  /** Returns whether an empty excluded subtree forbids an alternative name in {@code chain}. */
-  boolean excludesAllNamesOfATypeIn(List<Certificate> chain) {
-    if (!hasNameConstraints()) {
-      return false;
-    }
-    Set<Integer> excluded =
-        typesMatchedWholly(
-            NameConstraints.getInstance(encodedConstraints.toArray()).getExcludedSubtrees());
-    return !excluded.isEmpty()
-        && namesOf(chain).stream().anyMatch(name -> excluded.contains(name.getTagNo()));
-  }
-
-  /**
-   * Returns the types of names for which there is an empty constraint. In Fabric, an empty DNS
-   * name, email address or URI matches every name of its type. In Bouncy Castle, it matches none.
-   */
-  private static Set<Integer> typesMatchedWholly(GeneralSubtree @Nullable [] subtrees) {
-    return subtrees(subtrees).stream()
-        .map(GeneralSubtree::getBase)
-        .filter(base -> base.getName() instanceof ASN1IA5String text && text.getString().isEmpty())
-        .map(GeneralName::getTagNo)
-        .collect(Collectors.toCollection(HashSet::new));
-  }
-
-  /**
-   * Returns whether Fabric can compare a DNS name, email address or URI with a constraint. That
-   * requires a domain name without empty labels. Not even an empty constraint permits other names.
-   */
-  private static boolean isComparable(GeneralName name) {
-    String text = ASN1IA5String.getInstance(name.getName()).getString();
-    String domain =
-        switch (name.getTagNo()) {
-          case GeneralName.rfc822Name ->
-              text.indexOf('@') > 0 ? text.substring(text.indexOf('@') + 1) : "";
-          case GeneralName.uniformResourceIdentifier -> domainOf(text);
-          default -> text;
-        };
-    return !("." + domain + ".").contains("..");
-  }
-
-  /** Returns a URI's host, or an empty string if there is none or it is an IP address. */
-  private static String domainOf(String uri) {
-    try {
-      String authority = Objects.requireNonNullElse(new URI(uri).getAuthority(), "");
-      String host = authority.substring(authority.indexOf('@') + 1).split(":", -1)[0];
-      return IPAddress.isValidIPv4(host) || host.startsWith("[") ? "" : host;
-    } catch (URISyntaxException malformed) {
-      return "";
-    }
-  }
-
-  private static List<GeneralName> namesOf(List<Certificate> chain) {
+  static List<GeneralName> namesOf(List<Certificate> chain) {
     return chain.stream()
         .flatMap(certificate -> certificate.extensions().alternativeNames().stream())
         .toList();

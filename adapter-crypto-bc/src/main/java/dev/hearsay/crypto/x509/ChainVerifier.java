@@ -5,8 +5,11 @@ import dev.hearsay.domain.InternalApi;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
@@ -67,10 +70,9 @@ public final class ChainVerifier {
   }
 
   /**
-   * Returns a verifier that, like TLS and unlike Fabric, takes the first of several chains, and
-   * also accepts a chain that is valid now. A CA that was renewed with the same key starts later
-   * than the certificates that it has issued, and so does a young CA that backdates them. Name
-   * constraints apply to subjects, whether or not the constraints are critical.
+   * Returns a verifier that, like TLS and unlike Fabric, requires a chain that is valid now. Of
+   * several chains, it takes the one that lasts the longest. Name constraints apply to subjects,
+   * whether or not the constraints are critical.
    */
   @InternalApi
   public ChainVerifier forBundle(InstantSource clock) {
@@ -102,47 +104,67 @@ public final class ChainVerifier {
    */
   public record Invalid(boolean issuerKnown, String reason) implements Result {}
 
-  /** Verifies the chain of {@code certificate}. A root is its own chain. */
+  /**
+   * Verifies the chain of {@code certificate}. A root is its own chain. If Fabric's name
+   * constraints leave no chain, a chain under RFC 5280's constraints is returned, which {@link
+   * #problemWithLiveNames} refuses. Stored ledgers can contain such certificates.
+   */
   public Result verify(Certificate certificate) {
-    Result result = new Search(issuedAt(certificate)).run(certificate);
-    return rules instanceof BundleRules(InstantSource clock)
-            && result instanceof Invalid invalid
+    Instant time = timeOfValidation(certificate);
+    Result result = new Search(time, FabricNameConstraints::permit).run(certificate);
+    return result instanceof Invalid invalid
             && invalid.issuerKnown()
-        ? new Search(clock.instant()).run(certificate)
+            && new Search(time, CertificateExtensions::permitsNamesOf).run(certificate)
+                instanceof Valid valid
+        ? valid
         : result;
   }
 
-  private static Instant issuedAt(Certificate leaf) {
-    return leaf.notBefore().plusSeconds(1);
-  }
-
-  /**
-   * Returns the last moment at which {@link #verify} accepts a valid chain, or {@link Instant#MAX}
-   * if the result does not depend on the current time.
-   */
-  public static Instant acceptedUntil(List<Certificate> chain) {
-    Instant issued = issuedAt(chain.getFirst());
-    return chain.stream().allMatch(certificate -> problemOf(certificate, issued).isEmpty())
-        ? Instant.MAX
-        : chain.stream().map(Certificate::notAfter).min(Instant::compareTo).orElseThrow();
-  }
-
-  /** Returns whether a result of {@link #acceptedUntil} has passed. */
-  public boolean hasPassed(Instant acceptedUntil) {
+  /** The leaf's own expiration is not part of the result, because the domain checks it. */
+  private Instant timeOfValidation(Certificate leaf) {
+    Instant issued = leaf.notBefore().plusSeconds(1);
     return rules instanceof BundleRules(InstantSource clock)
-        && clock.instant().isAfter(acceptedUntil);
+        ? Collections.max(
+            List.of(issued, Collections.min(List.of(clock.instant(), leaf.notAfter()))))
+        : issued;
   }
 
   /**
-   * Applies the remaining name constraints to a valid chain: the critical ones for subjects (Fabric
-   * ignores the others), and the ones that exclude every name of a type. For an MSP, this check is
-   * not part of {@link #verify}, because it must invalidate neither a configuration nor the history
-   * of a ledger.
+   * Returns when the identity with a valid chain expires. With a bundle, it expires with any of its
+   * CAs.
+   */
+  public Instant endOf(List<Certificate> chain) {
+    return rules instanceof BundleRules ? firstExpiration(chain) : chain.getFirst().notAfter();
+  }
+
+  private static Instant firstExpiration(List<Certificate> chain) {
+    return chain.stream().map(Certificate::notAfter).min(Instant::compareTo).orElseThrow();
+  }
+
+  /**
+   * Returns whether a result of {@link #endOf} has passed, so that {@link #verify} may now differ.
+   */
+  public boolean hasPassed(Instant end) {
+    return rules instanceof BundleRules(InstantSource clock) && clock.instant().isAfter(end);
+  }
+
+  /**
+   * Applies the remaining rules for names to a valid chain: Fabric's rules for alternative names,
+   * and the critical constraints on directory names (Fabric ignores the others). For an MSP, this
+   * check is not part of {@link #verify}, because it must invalidate neither a configuration nor
+   * the history of a ledger.
    *
    * @return a one-line description of a violation, or empty if there is none
    */
   @InternalApi
-  public static Optional<String> problemWithLiveNames(List<Certificate> chain) {
+  public Optional<String> problemWithLiveNames(List<Certificate> chain) {
+    for (Certificate certificate : chain) {
+      if (rules instanceof MspRules && !FabricNameConstraints.canRead(certificate.extensions())) {
+        return Optional.of(
+            certificate
+                + " has an alternative name or a name constraint that Fabric does not support");
+      }
+    }
     return IntStream.range(1, chain.size())
         .mapToObj(ca -> problemWithLiveNames(chain.get(ca), chain.subList(0, ca)))
         .flatMap(Optional::stream)
@@ -151,10 +173,12 @@ public final class ChainVerifier {
 
   private static Optional<String> problemWithLiveNames(
       Certificate authority, List<Certificate> below) {
-    if (authority.extensions().excludesAllNamesOfATypeIn(below)) {
+    CertificateExtensions extensions = authority.extensions();
+    if (!FabricNameConstraints.permit(extensions, below)
+        || !extensions.permitsOtherNamesOf(below)) {
       return Optional.of(forbiddenNames(authority));
     }
-    return authority.extensions().hasCriticalConstraints()
+    return extensions.hasCriticalConstraints()
         ? SubjectConstraints.problem(authority, below)
         : Optional.empty();
   }
@@ -167,13 +191,15 @@ public final class ChainVerifier {
   private final class Search {
 
     private final Instant time;
+    private final BiPredicate<CertificateExtensions, List<Certificate>> permitsNames;
     private final List<List<Certificate>> chains = new ArrayList<>();
     private int verifiedSignatures;
     private boolean issuerKnown;
     private String reason = "";
 
-    Search(Instant time) {
+    Search(Instant time, BiPredicate<CertificateExtensions, List<Certificate>> permitsNames) {
       this.time = time;
+      this.permitsNames = permitsNames;
     }
 
     Result run(Certificate leaf) {
@@ -188,6 +214,7 @@ public final class ChainVerifier {
       if (isRoot && !issuerKnown) {
         add(List.of(leaf));
       }
+      chains.sort(Comparator.comparing(ChainVerifier::firstExpiration).reversed());
       return switch (rules instanceof MspRules ? chains.size() : Math.min(chains.size(), 1)) {
         case 0 -> new Invalid(issuerKnown, reason.isEmpty() ? unknownIssuer(leaf) : reason);
         case 1 ->
@@ -232,6 +259,9 @@ public final class ChainVerifier {
       }
       issuerKnown = true;
       Optional<String> problem = problemOfIssuer(authority, chain, time);
+      if (problem.isEmpty() && !permitsNames.test(authority.extensions(), chain)) {
+        problem = Optional.of(forbiddenNames(authority));
+      }
       if (problem.isEmpty() && rules instanceof BundleRules) {
         problem = SubjectConstraints.problem(authority, chain);
       }
@@ -293,9 +323,7 @@ public final class ChainVerifier {
     if (extensions.maxPathLength() >= 0 && chain.size() - 1 > extensions.maxPathLength()) {
       return Optional.of(authority + " has too many CAs below it");
     }
-    if (!extensions.permitsNamesOf(chain)) {
-      return Optional.of(forbiddenNames(authority));
-    }
+
     return problemOf(authority, time);
   }
 

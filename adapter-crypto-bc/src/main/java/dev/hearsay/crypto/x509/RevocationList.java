@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.BERTags;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
@@ -31,6 +32,7 @@ public final class RevocationList {
   /** The size of the shortest encoded time: a tag, a length and {@code YYMMDDhhmmZ}. */
   private static final int MIN_TIME_BYTES = 13;
 
+  private static final int MAX_CONSECUTIVE = 1_000;
   private static final Pattern BEGIN = Pattern.compile("-----BEGIN X509 CRL-----");
   private static final Pattern END_OF_ANY_BLOCK = Pattern.compile("-----END [A-Z0-9 ]+-----\\s*");
 
@@ -59,18 +61,42 @@ public final class RevocationList {
 
   /**
    * Counts the CRLs in a file, of which {@link #parse} reads only one. A DER-encoded CRL counts if
-   * it is at the start of the file or directly after a PEM block.
+   * it is at the start of the file or directly after a PEM block or another CRL.
    */
   public static long countIn(Bytes file) {
     String text = PemFile.text(file);
-    long inDer =
-        END_OF_ANY_BLOCK.splitAsStream(text).filter(RevocationList::startsWithDerList).count();
-    return BEGIN.matcher(text).results().count() + inDer;
+    return BEGIN.matcher(text).results().count() + inDer(text).count();
   }
 
-  private static boolean startsWithDerList(String latin1) {
-    Bytes first = Der.firstValue(Bytes.wrap(latin1.getBytes(StandardCharsets.ISO_8859_1)));
-    return Der.fields(first, Der.SEQUENCE).size() == 3 && parse(first).isPresent();
+  /** Returns all CRLs in a file that are well formed. The file may also contain certificates. */
+  public static List<RevocationList> allIn(Bytes file) {
+    Stream<RevocationList> inPem =
+        PemFile.blocks(file).stream()
+            .filter(block -> block.type().equals("X509 CRL"))
+            .flatMap(block -> parse(block.content()).stream());
+    return Stream.concat(inPem, inDer(PemFile.text(file))).toList();
+  }
+
+  /**
+   * Returns the DER-encoded CRLs that start at the beginning of a file or directly after a PEM
+   * block.
+   */
+  private static Stream<RevocationList> inDer(String text) {
+    return END_OF_ANY_BLOCK
+        .splitAsStream(text)
+        .flatMap(part ->
+            Stream.iterate(
+                    Bytes.wrap(part.getBytes(StandardCharsets.ISO_8859_1)),
+                    RevocationList::afterFirstValue)
+                .map(Der::firstValue)
+                .takeWhile(value -> Der.fields(value, Der.SEQUENCE).size() == 3)
+                .limit(MAX_CONSECUTIVE))
+        .flatMap(value -> parse(value).stream());
+  }
+
+  private static Bytes afterFirstValue(Bytes der) {
+    int length = Der.firstValue(der).length();
+    return der.slice(length, der.length() - length);
   }
 
   /**

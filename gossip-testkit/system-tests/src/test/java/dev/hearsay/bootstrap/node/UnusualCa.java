@@ -112,6 +112,10 @@ public final class UnusualCa {
     return HashFunction.SHA256.hash(Bytes.wrap(keys.getPublic().getEncoded())).toArray();
   }
 
+  Bytes certificate() {
+    return certificate;
+  }
+
   private boolean isRsa() {
     return keys.getPublic().getAlgorithm().equals("RSA");
   }
@@ -137,8 +141,12 @@ public final class UnusualCa {
 
   /** Issues a client's identity with a DNS name and {@link #MEMBER_SERIAL}. */
   public SigningIdentity member(OrgId org) {
+    return member(org, new GeneralName(GeneralName.dNSName, "client.example"));
+  }
+
+  SigningIdentity member(OrgId org, GeneralName alternativeName) {
     KeyPair own = KeyType.P256.newPair();
-    GeneralNames host = new GeneralNames(new GeneralName(GeneralName.dNSName, "client.example"));
+    GeneralNames host = new GeneralNames(alternativeName);
     Bytes pem =
         issue(
             new X500Name("OU=client,CN=client"),

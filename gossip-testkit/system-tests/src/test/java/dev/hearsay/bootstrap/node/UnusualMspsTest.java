@@ -2,15 +2,10 @@
 package dev.hearsay.bootstrap.node;
 
 import static dev.hearsay.bootstrap.node.UnusualCa.root;
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.base.Splitter;
 import dev.hearsay.bootstrap.Cli;
-import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -24,14 +19,10 @@ import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.CommandResult;
-import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.Extension;
@@ -41,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,94 +181,6 @@ class UnusualMspsTest {
     assertThat(result.out()).contains(file + ": this CRL revokes nothing");
     assertThat(result.exitCode()).as(result.text()).isZero();
     assertThat(warnings(file.toString())).hasSize(1);
-  }
-
-  @Test
-  void crlInACaFileOfAnMspDirectoryIsReported() throws IOException {
-    Path file;
-    try (Stream<Path> roots = Files.list(folder.peer(0).mspFolder().resolve("cacerts"))) {
-      file = roots.findFirst().orElseThrow();
-    }
-    appendCrl(file);
-
-    folder.crypto();
-
-    assertThat(warnings(file.toString()))
-        .singleElement()
-        .asString()
-        .contains("CRL in this file is ignored");
-  }
-
-  @Test
-  void crlInACaBundleIsReported() throws IOException {
-    TestAuthority ca = new TestAuthority(temporary, "shop");
-    TestAuthority.Issued node = ca.issue("node", "localhost");
-    Path bundle = ca.root();
-    appendCrl(bundle);
-
-    BcCrypto.fromPem("shop", node.certificate(), node.key(), bundle);
-
-    assertThat(warnings(bundle.toString()))
-        .singleElement()
-        .asString()
-        .contains("PEM files have no revocation");
-  }
-
-  @Test
-  void crlInABundleThatPowerShellSavedIsReported() throws IOException {
-    TestAuthority ca = new TestAuthority(temporary, "shop");
-    TestAuthority.Issued node = ca.issue("node", "localhost");
-    Path bundle = ca.root();
-    appendCrl(bundle);
-    Files.writeString(bundle, Files.readString(bundle), StandardCharsets.UTF_16);
-
-    BcCrypto.fromPem("shop", node.certificate(), node.key(), bundle);
-
-    assertThat(warnings(bundle.toString())).hasSize(1);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "pem, 0",
-    "der, 0",
-    "text pem text, 0",
-    "pem der, 1",
-    "pem der der, 1",
-    "der text pem, 1"
-  })
-  void secondCrlInAFileIsReportedInAnyEncoding(String parts, int warnings) throws IOException {
-    Bytes pem = root().crl(UnusualCa.MEMBER_SERIAL).pem();
-    Map<String, Bytes> encodings =
-        Map.of(
-            "pem", pem,
-            "der", PemBlock.first(pem).orElseThrow().content(),
-            "text", Bytes.utf8("0 entries were added\n"));
-    Path file = Files.createDirectories(crls()).resolve("all.crl");
-    for (String part : Splitter.on(' ').split(parts)) {
-      Files.write(file, requireNonNull(encodings.get(part)).toArray(), CREATE, APPEND);
-    }
-
-    folder.crypto();
-
-    assertThat(warnings(file + ": only one of its CRLs applies")).hasSize(warnings);
-  }
-
-  @Test
-  void subdirectoryOfCrlsIsReportedUnlessItIsHiddenOrEmpty() throws IOException {
-    Path visible = Files.createDirectories(crls().resolve("2027"));
-    Path hidden = Files.createDirectories(crls().resolve("..data")); // As Kubernetes mounts files.
-    Files.createDirectories(crls().resolve("lost+found"));
-    for (Path directory : List.of(visible, hidden)) {
-      Files.write(
-          directory.resolve("crl.pem"), root().crl(UnusualCa.MEMBER_SERIAL).pem().toArray());
-    }
-
-    folder.crypto();
-
-    assertThat(warnings(crls().toString()))
-        .singleElement()
-        .asString()
-        .contains(visible + ": skipped", "move its CRLs");
   }
 
   @Test
