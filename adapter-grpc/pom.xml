@@ -50,6 +50,13 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <!-- For SpringGrpcInitializer, which only applications that already use Spring load. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>

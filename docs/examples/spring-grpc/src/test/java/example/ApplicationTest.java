@@ -2,10 +2,13 @@
 package example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.domain.event.GossipEvent;
+import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -14,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -23,6 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.grpc.server.ServerBuilderCustomizer;
 
 class ApplicationTest {
   /** The test times out if the server waits for the peer's stream during its grace period. */
@@ -60,6 +68,35 @@ class ApplicationTest {
       assertEquals(Status.Code.UNAUTHENTICATED, call(directory, port, "wrong"));
       discovered.await();
     }
+  }
+
+  @EnableAutoConfiguration
+  static class WithUnshadedCustomizer {
+    @Bean
+    BindableService health() {
+      return new HealthStatusManager().getHealthService();
+    }
+
+    @Bean
+    ServerBuilderCustomizer<io.grpc.netty.NettyServerBuilder> limits() {
+      return server -> server.maxInboundMessageSize(1024);
+    }
+  }
+
+  @Test
+  void customizerThatSpringWouldSkipStopsTheApplication() {
+    var failure =
+        assertThrows(
+            RuntimeException.class,
+            () ->
+                SpringApplication.run(
+                    WithUnshadedCustomizer.class,
+                    "--spring.config.name=none",
+                    "--spring.grpc.server.address=127.0.0.1",
+                    "--spring.grpc.server.port=0"));
+
+    String message = NestedExceptionUtils.getMostSpecificCause(failure).getMessage();
+    assertTrue(message.contains("customizer 'limits'"), message);
   }
 
   private static Status.Code call(Path directory, int port, String token) throws IOException {
