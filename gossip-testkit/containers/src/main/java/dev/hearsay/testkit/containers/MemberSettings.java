@@ -10,12 +10,12 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.testkit.containers.relay.ClientTunnel;
+import dev.hearsay.testkit.containers.relay.RelayAddress;
 import dev.hearsay.testkit.containers.relay.ReverseTunnel;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,11 +34,11 @@ public final class MemberSettings {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   private final Membership place;
-  private final InetSocketAddress relay;
+  private final RelayAddress relay;
   private final int port;
   private final ReverseTunnel tunnel;
 
-  MemberSettings(Membership place, InetSocketAddress relay) {
+  MemberSettings(Membership place, RelayAddress relay) {
     this.place = place;
     this.relay = relay;
     try {
@@ -83,8 +83,8 @@ public final class MemberSettings {
    * orderer.
    */
   public String getProxy() {
-    Endpoint address = Endpoint.of(relay.getHostString(), relay.getPort());
-    return "http://" + place.node().name() + "@" + address.text();
+    Endpoint address = Endpoint.of(relay.socket().getHostString(), relay.socket().getPort());
+    return "http://%s:%s@%s".formatted(place.node().name(), relay.secret(), address.text());
   }
 
   /**

@@ -4,14 +4,20 @@ package dev.hearsay.testkit.containers;
 
 import com.github.dockerjava.api.command.ListContainersCmd;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.platform.FileAccess;
 import dev.hearsay.testkit.containers.relay.Relay;
+import dev.hearsay.testkit.containers.relay.RelayAddress;
 import dev.hearsay.testkit.containers.relay.RelayControl;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.utility.DockerImageName;
@@ -24,13 +30,18 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
   private static final String CLASSES = "/relay";
   private static final Map<String, String> LABEL = Map.of("dev.hearsay", "relay");
 
+  private final String secret;
+
   /**
    * Creates a relay without starting it.
    *
    * @param nodes the nodes whose connections go through the relay
+   * @param directory where the relay's secret is kept, so that a later run can reuse the relay
    */
-  RelayContainer(DockerImageName image, Collection<NodeAddresses> nodes) {
+  RelayContainer(DockerImageName image, Collection<NodeAddresses> nodes, Path directory) {
     super(image);
+    secret = secretIn(directory.resolve("relay.secret"));
+    withEnv(Relay.SECRET, secret);
     List<String> command = new ArrayList<>();
     command.addAll(List.of("/opt/hearsay/runtime/bin/java", "-Xmx64m", "-XX:+UseSerialGC"));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", CLASSES, Relay.class.getName()));
@@ -67,9 +78,22 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     return PluginJars.locationOf(Relay.class);
   }
 
+  private static String secretIn(Path file) {
+    try {
+      if (FileAccess.OWNER.create(file) || Files.size(file) == 0) {
+        Files.writeString(file, UUID.randomUUID().toString());
+      }
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot store the relay's secret in " + file, e);
+    }
+  }
+
   /** Returns a client that controls the running relay. */
   RelayControl control() {
-    return new RelayControl(new InetSocketAddress(getHost(), getMappedPort(Relay.OUTER_PORT)));
+    return new RelayControl(
+        new RelayAddress(
+            new InetSocketAddress(getHost(), getMappedPort(Relay.OUTER_PORT)), secret));
   }
 
   /** Returns the address at which this process can reach the orderer. */

@@ -74,7 +74,10 @@ final class RunningNetwork implements AutoCloseable {
         new ChannelOrderer(
             settings.channel, resources.folder(), keys.all(), names.planned(), algorithm);
     publisher = new Publisher(channel, settings.orderer, this::nodes, this::isBlocked);
-    relay = closer.register(new RelayContainer(image, names.all()).withNetwork(settings.network()));
+    relay =
+        closer.register(
+            new RelayContainer(image, names.all(), resources.folder())
+                .withNetwork(settings.network()));
   }
 
   /** Starts the relay. It must start first, because nodes connect as soon as they start. */

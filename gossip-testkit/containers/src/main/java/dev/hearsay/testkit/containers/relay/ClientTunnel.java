@@ -16,11 +16,11 @@ public final class ClientTunnel implements AutoCloseable {
   /** The name under which the relay knows all clients. No node can have this name. */
   public static final String CLIENTS = "clients";
 
-  private final InetSocketAddress relay;
+  private final RelayAddress relay;
   private final RelayRoute route;
   private final ServerSocket server;
 
-  private ClientTunnel(InetSocketAddress relay, RelayRoute route, ServerSocket server) {
+  private ClientTunnel(RelayAddress relay, RelayRoute route, ServerSocket server) {
     this.relay = relay;
     this.route = route;
     this.server = server;
@@ -33,8 +33,7 @@ public final class ClientTunnel implements AutoCloseable {
    * @param from the name whose faults apply to the connections: {@link #CLIENTS} or a node
    * @param node the name of the node to connect to
    */
-  public static ClientTunnel open(InetSocketAddress relay, String from, String node)
-      throws IOException {
+  public static ClientTunnel open(RelayAddress relay, String from, String node) throws IOException {
     ClientTunnel tunnel =
         new ClientTunnel(
             relay,
@@ -63,7 +62,7 @@ public final class ClientTunnel implements AutoCloseable {
   private void forward(Socket client) {
     Socket connection = new Socket();
     try {
-      connection.connect(relay);
+      connection = relay.connect();
       Lines.write(
           connection.getOutputStream(), String.join(" ", Relay.CLIENT, route.from(), route.to()));
       Pipe.between(new Impairments(), route, client, connection);

@@ -12,11 +12,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.Security;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +32,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Connections from unknown containers are forwarded without faults. If a connection cannot be
  * forwarded, the relay prints the reason.
  *
- * <p>The test process uses {@link #OUTER_PORT}, which accepts four kinds of requests:
+ * <p>The test process uses {@link #OUTER_PORT}, which accepts four kinds of requests. Each
+ * connection starts with a line that holds the secret from the environment variable {@value
+ * #SECRET}, or sends that secret as its proxy password:
  *
  * <ul>
  *   <li>{@link RelayControl} requests, which register the location of each node and set the faults
@@ -49,6 +53,9 @@ public final class Relay {
   /** The line that the relay prints once it accepts connections. */
   public static final String READY = "relay is ready";
 
+  /** The environment variable that holds the secret. */
+  public static final String SECRET = "RELAY_SECRET";
+
   static final String CONTAINER = "CONTAINER";
   static final String IMPAIR = "IMPAIR";
   static final String HEAL = "HEAL";
@@ -61,6 +68,7 @@ public final class Relay {
   private static final String PROXY_USER = "proxy-authorization: basic ";
 
   private final Map<Integer, String> namesByPort;
+  private final String secret;
   private final Impairments impairments = new Impairments();
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
 
@@ -100,8 +108,9 @@ public final class Relay {
     }
   }
 
-  private Relay(Map<Integer, String> namesByPort) {
+  Relay(Map<Integer, String> namesByPort, String secret) {
     this.namesByPort = namesByPort;
+    this.secret = secret;
   }
 
   /** Runs the relay until the process is killed. */
@@ -114,7 +123,7 @@ public final class Relay {
       String[] parts = argument.split("=", 2);
       names.put(Integer.parseInt(parts[1]), parts[0]);
     }
-    new Relay(names).serve();
+    new Relay(names, Objects.requireNonNull(System.getenv(SECRET), SECRET)).serve();
   }
 
   private void serve() throws IOException {
@@ -195,7 +204,24 @@ public final class Relay {
 
   // ---- requests from outside -------------------------------------------------------------------
 
-  private void answer(Socket client) throws IOException, InterruptedException {
+  void answer(Socket client) throws IOException, InterruptedException {
+    String first = Lines.read(client.getInputStream());
+    if (first.startsWith("CONNECT ")) {
+      proxy(client, first.split(" ", 3)[1]);
+    } else {
+      requireSecret(first);
+      obey(client);
+    }
+  }
+
+  private void requireSecret(String sent) throws IOException {
+    if (!MessageDigest.isEqual(
+        secret.getBytes(StandardCharsets.UTF_8), sent.getBytes(StandardCharsets.UTF_8))) {
+      throw new IOException("the request does not have this network's secret");
+    }
+  }
+
+  private void obey(Socket client) throws IOException, InterruptedException {
     while (true) {
       String[] words = Lines.read(client.getInputStream()).split(" ", 4);
       switch (words[0]) {
@@ -217,10 +243,7 @@ public final class Relay {
           forward(words[1], client, words[2]);
           return;
         }
-        case "CONNECT" -> {
-          proxy(client, words[1]);
-          return;
-        }
+
         default -> throw new IOException("unknown request");
       }
     }
@@ -233,15 +256,17 @@ public final class Relay {
   }
 
   private void proxy(Socket client, String target) throws IOException, InterruptedException {
-    String from = client.getInetAddress().getHostAddress();
+    String credentials = "";
     String header = Lines.read(client.getInputStream());
     while (!header.isEmpty()) {
       if (header.regionMatches(true, 0, PROXY_USER, 0, PROXY_USER.length())) {
         byte[] user = Base64.getDecoder().decode(header.substring(PROXY_USER.length()).strip());
-        from = new String(user, StandardCharsets.UTF_8).split(":", 2)[0];
+        credentials = new String(user, StandardCharsets.UTF_8);
       }
       header = Lines.read(client.getInputStream());
     }
+    int colon = credentials.indexOf(':');
+    requireSecret(colon < 0 ? "" : credentials.substring(colon + 1));
     int port = Integer.parseInt(target.substring(target.lastIndexOf(':') + 1));
     String to = namesByPort.get(port);
     if (to == null) {
@@ -249,7 +274,7 @@ public final class Relay {
       throw new IOException("no node has the port " + port);
     }
     respond(client.getOutputStream(), "200 connected");
-    forward(from, client, to);
+    forward(credentials.substring(0, colon), client, to);
   }
 
   private static void respond(OutputStream out, String status) throws IOException {

@@ -4,7 +4,6 @@ package dev.hearsay.testkit.containers.relay;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,16 +20,16 @@ import java.util.stream.Stream;
 public final class RelayControl {
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  private final InetSocketAddress address;
+  private final RelayAddress address;
   private final Set<RelayRoute> interrupted = new HashSet<>();
 
   /** Creates a client for the relay that accepts requests on {@code address}. */
-  public RelayControl(InetSocketAddress address) {
+  public RelayControl(RelayAddress address) {
     this.address = address;
   }
 
   /** Returns the address on which the relay accepts requests. */
-  public InetSocketAddress address() {
+  public RelayAddress address() {
     return address;
   }
 
@@ -86,7 +85,7 @@ public final class RelayControl {
   }
 
   private void request(Stream<String> lines) {
-    try (Socket connection = new Socket(address.getAddress(), address.getPort())) {
+    try (Socket connection = address.connect()) {
       connection.setSoTimeout(TIMEOUT_MILLIS);
       Lines.write(
           connection.getOutputStream(),

@@ -4,7 +4,6 @@ package dev.hearsay.testkit.containers.relay;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -15,13 +14,13 @@ import java.util.concurrent.atomic.AtomicReference;
  * connects to the node.
  */
 public final class ReverseTunnel implements AutoCloseable {
-  private final InetSocketAddress relay;
+  private final RelayAddress relay;
   private final String name;
   private final int port;
   private final AtomicReference<Socket> waiting = new AtomicReference<>(new Socket());
   private volatile boolean closed;
 
-  private ReverseTunnel(InetSocketAddress relay, String name, int port) {
+  private ReverseTunnel(RelayAddress relay, String name, int port) {
     this.relay = relay;
     this.name = name;
     this.port = port;
@@ -35,8 +34,7 @@ public final class ReverseTunnel implements AutoCloseable {
    * @param port the node's port on the test host
    * @throws IOException if the relay does not accept the connection
    */
-  public static ReverseTunnel open(InetSocketAddress relay, String name, int port)
-      throws IOException {
+  public static ReverseTunnel open(RelayAddress relay, String name, int port) throws IOException {
     ReverseTunnel tunnel = new ReverseTunnel(relay, name, port);
     Socket first = tunnel.request();
     Thread.startVirtualThread(() -> tunnel.serve(first));
@@ -44,7 +42,7 @@ public final class ReverseTunnel implements AutoCloseable {
   }
 
   private Socket request() throws IOException {
-    Socket connection = new Socket(relay.getAddress(), relay.getPort());
+    Socket connection = relay.connect();
     waiting.set(connection);
     if (closed) {
       connection.close();
