@@ -3,16 +3,14 @@
 #
 #   docker compose up
 #
-# Prometheus metrics are served at http://localhost:9501/metrics, on ports 9501 to 9506. `docker compose down -v` also
-# deletes the keys. Set HEARSAY_IMAGE to use a different image, such as one built by `.ci/image`.
+# Prometheus metrics are served at http://127.0.0.1:9501/metrics, on ports 9501 to 9506. `docker compose down -v` also
+# deletes the keys and blocks. Set HEARSAY_IMAGE to use a different image, such as one built by `.ci/image`.
 
 x-node: &node
   image: ${HEARSAY_IMAGE:-hearsay}
   depends_on:
     channel:
       condition: service_completed_successfully
-  volumes:
-    - material:/var/hearsay:ro
   command:
     - node
     - --config=/etc/hearsay/core.yaml
@@ -54,8 +52,11 @@ services:
 
   peer0.org1:
     <<: *node
+    volumes:
+      - material:/var/hearsay:ro
+      - peer0-org1:/var/hyperledger/production
     ports:
-      - "9501:9443"
+      - "127.0.0.1:9501:9443"
     environment:
       CORE_PEER_LOCALMSPID: Org1MSP
       CORE_PEER_MSPCONFIGPATH: /var/hearsay/crypto/peerOrganizations/org1/peers/peer0.org1/msp
@@ -68,8 +69,11 @@ services:
 
   peer1.org1:
     <<: *node
+    volumes:
+      - material:/var/hearsay:ro
+      - peer1-org1:/var/hyperledger/production
     ports:
-      - "9502:9443"
+      - "127.0.0.1:9502:9443"
     environment:
       CORE_PEER_LOCALMSPID: Org1MSP
       CORE_PEER_MSPCONFIGPATH: /var/hearsay/crypto/peerOrganizations/org1/peers/peer1.org1/msp
@@ -82,8 +86,11 @@ services:
 
   peer2.org1:
     <<: *node
+    volumes:
+      - material:/var/hearsay:ro
+      - peer2-org1:/var/hyperledger/production
     ports:
-      - "9503:9443"
+      - "127.0.0.1:9503:9443"
     environment:
       CORE_PEER_LOCALMSPID: Org1MSP
       CORE_PEER_MSPCONFIGPATH: /var/hearsay/crypto/peerOrganizations/org1/peers/peer2.org1/msp
@@ -96,8 +103,11 @@ services:
 
   peer0.org2:
     <<: *node
+    volumes:
+      - material:/var/hearsay:ro
+      - peer0-org2:/var/hyperledger/production
     ports:
-      - "9504:9443"
+      - "127.0.0.1:9504:9443"
     environment:
       CORE_PEER_LOCALMSPID: Org2MSP
       CORE_PEER_MSPCONFIGPATH: /var/hearsay/crypto/peerOrganizations/org2/peers/peer0.org2/msp
@@ -110,8 +120,11 @@ services:
 
   peer1.org2:
     <<: *node
+    volumes:
+      - material:/var/hearsay:ro
+      - peer1-org2:/var/hyperledger/production
     ports:
-      - "9505:9443"
+      - "127.0.0.1:9505:9443"
     environment:
       CORE_PEER_LOCALMSPID: Org2MSP
       CORE_PEER_MSPCONFIGPATH: /var/hearsay/crypto/peerOrganizations/org2/peers/peer1.org2/msp
@@ -124,8 +137,11 @@ services:
 
   peer2.org2:
     <<: *node
+    volumes:
+      - material:/var/hearsay:ro
+      - peer2-org2:/var/hyperledger/production
     ports:
-      - "9506:9443"
+      - "127.0.0.1:9506:9443"
     environment:
       CORE_PEER_LOCALMSPID: Org2MSP
       CORE_PEER_MSPCONFIGPATH: /var/hearsay/crypto/peerOrganizations/org2/peers/peer2.org2/msp
@@ -138,3 +154,9 @@ services:
 
 volumes:
   material:
+  peer0-org1:
+  peer1-org1:
+  peer2-org1:
+  peer0-org2:
+  peer1-org2:
+  peer2-org2:

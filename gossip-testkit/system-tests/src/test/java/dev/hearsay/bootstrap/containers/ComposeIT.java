@@ -27,7 +27,30 @@ final class ComposeIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @Test
-  void startsANetworkWithMetrics() {
+  void startsANetworkWithMetricsWhoseBlocksOutliveItsContainers() {
+    start();
+    compose(
+        "exec",
+        "-T",
+        "peer0.org1",
+        "hearsay",
+        "publish",
+        "--channel=mychannel",
+        "--orderer=/var/hearsay/crypto/ordererOrganizations/orderer",
+        "--blocks=5");
+    compose("down");
+
+    start();
+
+    await()
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() ->
+            assertThat(metrics(FIRST_PORT))
+                .contains("gossip_state_height{channel=\"mychannel\"} 6"));
+  }
+
+  private static void start() {
     compose("up", "--detach");
 
     for (int i = 0; i < NODES; i++) {
@@ -58,7 +81,7 @@ final class ComposeIT {
   }
 
   private static String metrics(int port) throws IOException {
-    URL address = URI.create("http://localhost:" + port + "/metrics").toURL();
+    URL address = URI.create("http://127.0.0.1:" + port + "/metrics").toURL();
     try (InputStream response = address.openStream()) {
       return new String(response.readAllBytes(), StandardCharsets.UTF_8);
     }
