@@ -7,6 +7,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
+import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Endpoint;
@@ -80,7 +81,9 @@ final class PeerKeys {
   static final Key<String> FILE_SYSTEM_PATH = text("peer.fileSystemPath", "production");
 
   static final Key<Integer> TRANSIENT_STORE_RETENTION =
-      number("peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000);
+      number(
+          "peer.gossip.pvtData.transientstoreMaxBlockRetention",
+          PrivateDataHandler.DEFAULT_RETENTION);
 
   // ---- Operations ----
 
@@ -120,7 +123,8 @@ final class PeerKeys {
   static final Key<Long> BLOCK_STORE_BYTES = size("hearsay.blockStoreBytes", 64 << 20);
   static final Key<Long> MAX_UNPUSHED_BYTES = size("hearsay.maxUnpushedBytes", 32 << 20);
 
-  static final Key<Long> TRANSIENT_STORE_BYTES = size("hearsay.transientStoreBytes", 1 << 30);
+  static final Key<Long> TRANSIENT_STORE_BYTES =
+      size("hearsay.transientStoreBytes", PrivateDataHandler.DEFAULT_STORE_BYTES);
 
   /** Whether blocks are stored even if no block log file is specified on the command line. */
   static final Key<String> LEDGER = key("hearsay.ledger", ValueParser.SWITCH, "on");

@@ -114,6 +114,7 @@ final class CommandHandler {
       case Command.Acknowledge acknowledgment -> send.acknowledgment(acknowledgment, now);
       case Command.Subscribe subscription -> subscribe.toChannel(subscription, now);
       case Command.SubscribePassThrough(long id, var interest) -> subscribe.toPeers(id, interest);
+      case Command.SubscribeUnclaimed(long id, var interest) -> subscribe.toUnclaimed(id, interest);
       case Command.Decline(var message) -> subscribe.declined(message, now);
       case Command.SubscriberCalledDone(long id) -> subscribe.calledDone(id, now);
       case Command.Unsubscribe(long id) -> subscribe.end(id, now);

@@ -437,6 +437,9 @@ public sealed interface Input {
      */
     record SubscribePassThrough(long subscription, Interest interest) implements Immediate {}
 
+    /** Subscribes to the private data messages that no pass-through subscriber selects. */
+    record SubscribeUnclaimed(long subscription, Interest interest) implements Immediate {}
+
     /**
      * Reports that a subscriber has read messages, which frees space in its queue.
      *

@@ -61,15 +61,18 @@ final class NegativeAnswers {
   }
 
   private final Predicate<ChannelId> isKnownChannel;
+  private final PassThroughSubscribers fallbacks;
   private final Connections connections;
   private final BiConsumer<Rejection, ReceivedMessage> rejections;
   private final Map<Exchange, Offer> offers = BoundedCollections.map(MAX_OFFERS);
 
   NegativeAnswers(
       Predicate<ChannelId> isKnownChannel,
+      PassThroughSubscribers fallbacks,
       Connections connections,
       BiConsumer<Rejection, ReceivedMessage> rejections) {
     this.isKnownChannel = isKnownChannel;
+    this.fallbacks = fallbacks;
     this.connections = connections;
     this.rejections = rejections;
   }
@@ -124,6 +127,9 @@ final class NegativeAnswers {
   private void answer(ReceivedMessage message, Now now) {
     if (message.content() instanceof Content.RemoteStateRequest) {
       respond(message, new Content.RemoteStateResponse(List.of()), now);
+      return;
+    }
+    if (fallbacks.offerUnclaimed(message)) {
       return;
     }
     boolean isKnown = isKnownChannel.test(message.signed().message().channel());

@@ -158,7 +158,10 @@ final class NodeComponents {
     ChannelOrder order = channelOrder(settings.service());
     negativeAnswers =
         new NegativeAnswers(
-            channel -> channels.view(channel).isPresent(), connections, router::reject);
+            channel -> channels.view(channel).isPresent(),
+            passThrough,
+            connections,
+            router::reject);
     TrustUpdates trust = new TrustUpdates(ports.channels(), ports.tls(), environment.offload());
 
     // The use cases.

@@ -6,6 +6,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.msgstore.FairShares;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class PassThroughSubscribers {
 
-  private record Subscriber(long id, Interest interest, UnreadMessages unread)
+  private record Subscriber(long id, Interest interest, UnreadMessages unread, boolean isFallback)
       implements InterestIndex.Entry {}
 
   private final Load limit;
@@ -37,7 +38,14 @@ final class PassThroughSubscribers {
   }
 
   void add(long id, Interest interest) {
-    subscribers.add(new Subscriber(id, interest, new UnreadMessages(limit)));
+    subscribers.add(
+        new Subscriber(id, interest, new UnreadMessages(limit), /* isFallback= */ false));
+  }
+
+  /** Adds a subscriber that gets only the messages that are passed to {@link #offerUnclaimed}. */
+  void addFallback(long id, Interest interest) {
+    subscribers.add(
+        new Subscriber(id, interest, new UnreadMessages(limit), /* isFallback= */ true));
   }
 
   /** Removes a subscriber, if it is still registered. */
@@ -54,16 +62,32 @@ final class PassThroughSubscribers {
 
   /** Passes a message to the subscribers that select it, and returns their interests. */
   List<Interest> offer(ReceivedMessage message) {
-    List<Subscriber> selecting =
-        subscribers.selecting(message.signed().message().channel(), message.content());
-    for (Subscriber subscriber : selecting) {
-      if (subscriber.unread().add(message.from().peer().pkiId(), message.signed().weight())) {
-        outputs.accept(new Output.PassedThrough(subscriber.id(), message));
-      } else {
-        Subscribers.countDrop(rejections, subscriber.id(), message.content());
+    return offer(message, /* toFallbacks= */ false);
+  }
+
+  private List<Interest> offer(ReceivedMessage message, boolean toFallbacks) {
+    List<Interest> selecting = new ArrayList<>();
+    for (Subscriber subscriber :
+        subscribers.selecting(message.signed().message().channel(), message.content())) {
+      if (subscriber.isFallback() == toFallbacks) {
+        selecting.add(subscriber.interest());
+        pass(message, subscriber);
       }
     }
-    return selecting.stream().map(Subscriber::interest).toList();
+    return selecting;
+  }
+
+  /** Passes on a message that no other subscriber wants, and returns whether one selects it now. */
+  boolean offerUnclaimed(ReceivedMessage message) {
+    return !offer(message, /* toFallbacks= */ true).isEmpty();
+  }
+
+  private void pass(ReceivedMessage message, Subscriber subscriber) {
+    if (subscriber.unread().add(message.from().peer().pkiId(), message.signed().weight())) {
+      outputs.accept(new Output.PassedThrough(subscriber.id(), message));
+    } else {
+      Subscribers.countDrop(rejections, subscriber.id(), message.content());
+    }
   }
 
   /**

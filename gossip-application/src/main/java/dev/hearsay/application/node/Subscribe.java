@@ -58,6 +58,11 @@ final class Subscribe {
     passThrough.add(subscription, interest);
   }
 
+  /** Registers a subscriber to the private data messages that no other subscriber selects. */
+  void toUnclaimed(long subscription, Interest interest) {
+    passThrough.addFallback(subscription, interest);
+  }
+
   /** Answers a peer whose message the subscribers' predicates have declined. */
   void declined(ReceivedMessage message, Now now) {
     negativeAnswers.declined(message, now);

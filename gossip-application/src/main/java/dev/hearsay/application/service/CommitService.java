@@ -43,6 +43,13 @@ public interface CommitService extends GossipService {
   Feed<ChannelMessage> acceptAsFeed(MessageFilter<ChannelMessage> filter);
 
   /**
+   * Subscribes to a type of private data message, but only to those that the application's
+   * subscribers leave unanswered.
+   */
+  @InternalApi
+  Subscription<IncomingMessage> acceptUnclaimed(Class<? extends Content> content);
+
+  /**
    * Requests a range of blocks from a peer, outside of the channel's own state transfer. The node
    * does not have to be in the channel, and neither verifies nor delivers the blocks.
    *

@@ -69,6 +69,7 @@ import dev.hearsay.domain.identity.IdentitySettings;
  *       more slowly
  *   <tr><td>Private data; blocks waiting for the private data store <td>1/16 each <td>32 MiB each
  *       <td>New data is rejected ({@code overloaded})
+ *   <tr><td>Private data of an embedded node without a block log <td>1/16 <td>None <td>Committed data is evicted, and then new data is rejected
  * </table>
  *
  * <p>Three queues have limits of their own, outside this budget: messages other than blocks in send

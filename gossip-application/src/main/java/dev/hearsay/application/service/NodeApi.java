@@ -394,6 +394,13 @@ abstract class NodeApi implements CommitService {
 
   @InternalApi
   @Override
+  public Subscription<IncomingMessage> acceptUnclaimed(Class<? extends Content> content) {
+    Arguments.requirePresent("content", content);
+    return subscriptions.acceptUnclaimed(content);
+  }
+
+  @InternalApi
+  @Override
   public CompletionStage<List<Content.Payload>> fetchBlocks(
       ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
     Arguments.requireComplete("channel", channel);

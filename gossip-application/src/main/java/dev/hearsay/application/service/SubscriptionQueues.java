@@ -136,12 +136,23 @@ final class SubscriptionQueues {
     return subscribe(
         new MessageFilter<>(filter.interest(), message -> selectsOrDeclines(filter, message)),
         Command.SubscribePassThrough::new,
-        (output, queue, receipts) -> {
-          if (output instanceof Output.PassedThrough(long ignored, ReceivedMessage message)) {
-            Runnable receipt = receipts.receipt(false, message.signed().weight());
-            queue.put(new IncomingMessage(message, answers), receipt);
-          }
-        });
+        passedThrough());
+  }
+
+  Subscription<IncomingMessage> acceptUnclaimed(Class<? extends Content> content) {
+    return subscribe(
+        MessageFilter.<IncomingMessage>everything().saying(content),
+        Command.SubscribeUnclaimed::new,
+        passedThrough());
+  }
+
+  private Converter<IncomingMessage> passedThrough() {
+    return (output, queue, receipts) -> {
+      if (output instanceof Output.PassedThrough(long ignored, ReceivedMessage message)) {
+        Runnable receipt = receipts.receipt(false, message.signed().weight());
+        queue.put(new IncomingMessage(message, answers), receipt);
+      }
+    };
   }
 
   /** Applies a predicate, and lets the node answer a request that the predicate does not select. */

@@ -13,6 +13,8 @@ import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NotEnoughAcksException;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.application.service.Subscription;
+import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -43,6 +45,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Private data between the nodes of two organizations, one of which may have them. */
 class NodePrivateDataTest extends NodeFixture {
@@ -84,15 +88,66 @@ class NodePrivateDataTest extends NodeFixture {
     try (NodeProcess one = start(endorser);
         NodeProcess other = start(outsider)) {
       try (NodeProcess node = start(keeper)) {
-        assertThat(push(one, node).successes()).isEqualTo(1);
-        assertThat(request(one, node))
+        assertThat(push(one, node.service()).successes()).isEqualTo(1);
+        assertThat(request(one, node.service()))
             .containsExactly(new PrivateDataElement(DIGEST, List.of(RWSET)));
-        assertThat(request(other, node)).isEmpty();
+        assertThat(request(other, node.service())).isEmpty();
       }
       try (NodeProcess again = start(keeper)) {
-        assertThat(request(one, again)).hasSize(1);
+        assertThat(request(one, again.service())).hasSize(1);
       }
     }
+  }
+
+  private EmbeddedNode embed(NodeProcess peer, boolean hasBlockLog) {
+    NodeBuilder node =
+        EmbeddedNode.member("Org1MSP", folder.peer(1).mspFolder().resolveSibling(""))
+            .endpoint("localhost:0")
+            .bootstrap(peer.service().selfMembershipInfo().address().endpoint().text());
+    Path genesis = Path.of(channel.source());
+    return (hasBlockLog
+            ? node.channel(genesis, temporary.resolve("blocks"), block -> {})
+            : node.channel(genesis))
+        .start();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @org.junit.jupiter.api.Tag("slow")
+  void embeddedNodeStoresDataAndKeepsItIfItHasABlockLog(boolean hasBlockLog) throws Exception {
+    try (NodeProcess one = start(endorser)) {
+      try (EmbeddedNode node = embed(one, hasBlockLog)) {
+        assertThat(request(one, node.service())).isEmpty();
+        assertThat(temporary.resolve("blocks.private"))
+            .as("the store before it has data")
+            .doesNotExist();
+
+        assertThat(push(one, node.service()).successes()).isEqualTo(1);
+        assertThat(request(one, node.service()))
+            .containsExactly(new PrivateDataElement(DIGEST, List.of(RWSET)));
+      }
+      await().atMost(TIMEOUT).until(() -> one.service().peersOfChannel(CHANNEL).isEmpty());
+
+      try (EmbeddedNode again = embed(one, hasBlockLog)) {
+        assertThat(request(one, again.service())).hasSize(hasBlockLog ? 1 : 0);
+      }
+    }
+  }
+
+  @Test
+  @org.junit.jupiter.api.Tag("slow")
+  void embeddedNodeLeavesPrivateDataToItsApplicationsSubscriber() {
+    try (NodeProcess one = start(endorser);
+        EmbeddedNode node = embed(one, /* hasBlockLog= */ true)) {
+      node.service()
+          .acceptPassThrough(
+              MessageFilter.<IncomingMessage>everything().saying(Content.PrivateDataMessage.class))
+          .consume(message -> message.acknowledge("the application's answer"));
+
+      assertThatThrownBy(() -> push(one, node.service()))
+          .hasMessageContaining("the application's answer");
+    }
+    assertThat(temporary.resolve("blocks.private")).doesNotExist();
   }
 
   @Test
@@ -105,12 +160,12 @@ class NodePrivateDataTest extends NodeFixture {
         NodeProcess node = start(config, NodeOptions.joining(List.of()));
         AdminClient client = new AdminClient(admin)) {
       client.join(CHANNEL, channel.block());
-      assertThat(push(one, node).successes()).isEqualTo(1);
+      assertThat(push(one, node.service()).successes()).isEqualTo(1);
 
       client.leave(CHANNEL);
       client.join(CHANNEL, channel.block());
 
-      assertThat(request(one, node))
+      assertThat(request(one, node.service()))
           .containsExactly(new PrivateDataElement(DIGEST, List.of(RWSET)));
     }
   }
@@ -127,17 +182,17 @@ class NodePrivateDataTest extends NodeFixture {
     try (LogCapture log = new LogCapture("hearsay.node");
         NodeProcess one = start(endorser);
         NodeProcess node = start(config)) {
-      assertThatThrownBy(() -> push(one, node))
+      assertThatThrownBy(() -> push(one, node.service()))
           .hasCauseInstanceOf(NotEnoughAcksException.class)
           .hasMessageContaining("store failed");
-      assertThat(request(one, node)).isEmpty();
+      assertThat(request(one, node.service())).isEmpty();
       assertThat(log.contains("peer.fileSystemPath", 1)).isTrue();
       assertThat(log.contains("peer.fileSystemPath", 2)).isFalse();
     }
   }
 
   /** Sends private data as an endorser does that needs one peer to keep them. */
-  private static AckReport push(NodeProcess from, NodeProcess to) {
+  private static AckReport push(NodeProcess from, GossipService to) {
     PrivatePayload data =
         new PrivatePayload(
             DIGEST.collection(), DIGEST.namespace(), DIGEST.txId(), RWSET, 1, collection());
@@ -152,7 +207,7 @@ class NodePrivateDataTest extends NodeFixture {
         .join();
   }
 
-  private static List<PrivateDataElement> request(NodeProcess from, NodeProcess to)
+  private static List<PrivateDataElement> request(NodeProcess from, GossipService to)
       throws InterruptedException {
     try (Subscription<IncomingMessage> responses =
         from.service()
@@ -169,8 +224,8 @@ class NodePrivateDataTest extends NodeFixture {
     }
   }
 
-  private static NetworkMember awaitPeer(NodeProcess from, NodeProcess to) {
-    PkiId target = to.service().selfMembershipInfo().pkiId();
+  private static NetworkMember awaitPeer(NodeProcess from, GossipService to) {
+    PkiId target = to.selfMembershipInfo().pkiId();
     return await()
         .atMost(TIMEOUT)
         .until(() -> find(from.service(), target), Optional::isPresent)

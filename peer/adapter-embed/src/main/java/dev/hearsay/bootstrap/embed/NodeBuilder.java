@@ -69,6 +69,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +115,7 @@ public final class NodeBuilder {
    * @param ledger the factory for the store that holds the channel's blocks
    * @param blocks the consumer of the channel's blocks
    * @param gaps what happens if a block is missing
+   * @param blockLog the file that holds the ledger, if there is one
    * @param hasOwnLedger whether the application supplied the ledger
    */
   private record Channel(
@@ -121,6 +123,7 @@ public final class NodeBuilder {
       Function<CryptoAdapter, LedgerStore> ledger,
       Consumer<LedgerBlock> blocks,
       GapPolicy gaps,
+      Optional<Path> blockLog,
       boolean hasOwnLedger) {}
 
   /** Loads a node's identity when the node starts. */
@@ -238,7 +241,8 @@ public final class NodeBuilder {
 
   /** Joins a channel like {@link #channel(Path, Consumer)}, with a policy for missing blocks. */
   public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
-    return add(new Channel(file, crypto -> LedgerStore.none(), blocks, gaps, false));
+    return add(
+        new Channel(file, crypto -> LedgerStore.none(), blocks, gaps, Optional.empty(), false));
   }
 
   /**
@@ -256,7 +260,8 @@ public final class NodeBuilder {
    * serves old blocks to other peers from that log. The node also backfills the blocks that precede
    * the log, but does not pass them to {@code blocks}; see {@link #withoutBackfill}.
    *
-   * @param blockLog the block log file, which is created if it does not exist
+   * @param blockLog the block log file, which is created if it does not exist. Private data from
+   *     endorsers is stored next to it, with the suffix {@code .private}
    * @param blocks the block consumer, which may receive the last few blocks again after a crash
    */
   public NodeBuilder channel(Path file, Path blockLog, Consumer<LedgerBlock> blocks) {
@@ -275,6 +280,7 @@ public final class NodeBuilder {
             crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT),
             blocks,
             gaps,
+            Optional.of(blockLog),
             false));
   }
 
@@ -297,7 +303,8 @@ public final class NodeBuilder {
    */
   public NodeBuilder channel(
       Path file, Ledger ledger, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
-    return add(new Channel(file, crypto -> channel -> ledger, blocks, gaps, true));
+    return add(
+        new Channel(file, crypto -> channel -> ledger, blocks, gaps, Optional.empty(), true));
   }
 
   private NodeBuilder add(Channel channel) {
@@ -548,6 +555,7 @@ public final class NodeBuilder {
     Map<ChannelId, Callbacks.OfChannel> consumers = new LinkedHashMap<>();
     Map<ChannelId, GapPolicy> policies = new LinkedHashMap<>();
     Map<ChannelId, LedgerStore> ledgers = new LinkedHashMap<>();
+    Map<ChannelId, Optional<Path>> blockLogs = new LinkedHashMap<>();
     List<ChannelFile> files = new ArrayList<>();
 
     ConfigurationPool pool = new ConfigurationPool();
@@ -563,6 +571,7 @@ public final class NodeBuilder {
       ledgers.put(file.channel(), channel.ledger().apply(own));
       files.add(file);
       policies.put(file.channel(), channel.gaps());
+      blockLogs.put(file.channel(), channel.blockLog());
     }
     NodeRuntime runtime = closer.register(new NodeRuntime());
     Transport links = transport == null ? serve(address) : transport;
@@ -591,7 +600,10 @@ public final class NodeBuilder {
             nodes -> callbacks.listenTo(RunningNode.start(settings, self, ports, runtime, nodes)),
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics(), afterNode),
-            (service, resources) -> List.of(callbacks));
+            (service, resources) ->
+                List.of(
+                    resources.register(new EmbeddedPrivateData(service, own.service(), blockLogs)),
+                    callbacks));
     FullNode node = closer.register(startup.serve(BuiltInMaker.of(strategies, internal)));
     closer.register(callbacks);
     node.joinChannels();

@@ -3,11 +3,13 @@ package dev.hearsay.application.privatedata;
 
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.CollectionConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -54,6 +56,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -70,8 +73,8 @@ import java.util.function.Supplier;
  * Incoming data is stored concurrently, and is rejected if the store's backlog is too large.
  * Requests are handled sequentially, as in Fabric.
  *
- * <p>{@code hearsay node} starts a handler in {@code PrivateDataModule}. An embedded node has none,
- * and rejects private data. To accept the data:
+ * <p>{@code hearsay node} starts a handler in {@code PrivateDataModule}. An embedded node has its
+ * own, which steps aside if the application starts another. To start a handler:
  *
  * <ol>
  *   <li>Call {@link #start} with an {@code MvTransientStore} (file-based), an {@link
@@ -86,6 +89,12 @@ import java.util.function.Supplier;
  * with {@link GossipService#acceptPassThrough}, and respond to those messages yourself.
  */
 public final class PrivateDataHandler implements AutoCloseable {
+
+  /** The number of blocks for which Fabric's sample configuration keeps private data. */
+  public static final int DEFAULT_RETENTION = 20_000;
+
+  /** The default capacity of a store on disk. */
+  public static final int DEFAULT_STORE_BYTES = 1 << 30;
 
   /**
    * The maximum amount of data that may be waiting to be stored. This limit applies when the heap
@@ -121,7 +130,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private final TransientStore store;
   private final PrivateDataFormat format;
   private final long retention;
-  private final Supplier<Now> clock;
+  private final Supplier<Now> clock = new SystemTime();
   private final Rejections rejections;
   private final Subscription<IncomingMessage> pushes;
   private final Subscription<IncomingMessage> requests;
@@ -147,20 +156,21 @@ public final class PrivateDataHandler implements AutoCloseable {
       TransientStore store,
       PrivateDataFormat format,
       long retention,
-      Supplier<Now> clock) {
-    this.clock = clock;
+      Function<Class<? extends Content>, Subscription<IncomingMessage>> subscribe) {
     this.service = service;
     this.crypto = crypto;
     this.store = store;
     this.format = format;
     this.retention = retention;
     this.rejections = new Rejections(service.metrics());
-    this.pushes = subscribe(PrivateDataMessage.class);
-    this.requests = subscribe(RemotePrivateDataRequest.class);
+    this.pushes = subscribe.apply(PrivateDataMessage.class);
+    this.requests = subscribe.apply(RemotePrivateDataRequest.class);
   }
 
-  private Subscription<IncomingMessage> subscribe(Class<? extends Content> content) {
-    return service.acceptPassThrough(MessageFilter.<IncomingMessage>everything().saying(content));
+  private PrivateDataHandler listen() {
+    pushes.consume(this::acceptPush);
+    requests.consume(this::handle);
+    return this;
   }
 
   /**
@@ -177,11 +187,30 @@ public final class PrivateDataHandler implements AutoCloseable {
       TransientStore store,
       PrivateDataFormat format,
       long retention) {
-    PrivateDataHandler handler =
-        new PrivateDataHandler(service, crypto, store, format, retention, new SystemTime());
-    handler.pushes.consume(handler::acceptPush);
-    handler.requests.consume(handler::handle);
-    return handler;
+    return new PrivateDataHandler(
+            service,
+            crypto,
+            store,
+            format,
+            retention,
+            content ->
+                service.acceptPassThrough(
+                    MessageFilter.<IncomingMessage>everything().saying(content)))
+        .listen();
+  }
+
+  /**
+   * Works like {@link #start}, but leaves the messages that the application subscribes to alone.
+   */
+  @InternalApi
+  public static PrivateDataHandler startAsFallback(
+      CommitService service,
+      MessageCryptoService crypto,
+      TransientStore store,
+      PrivateDataFormat format) {
+    return new PrivateDataHandler(
+            service, crypto, store, format, DEFAULT_RETENTION, service::acceptUnclaimed)
+        .listen();
   }
 
   private void acceptPush(IncomingMessage message) {

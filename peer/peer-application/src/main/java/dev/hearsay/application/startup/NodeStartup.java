@@ -6,6 +6,7 @@ import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.InternalApi;
@@ -41,7 +42,7 @@ public record NodeStartup(
     @InternalApi Function<NodeMaker, RunningNode> gossip,
     @InternalApi CommitPorts commit,
     @InternalApi Function<GossipService, OrdererClient> orderers,
-    @InternalApi BiFunction<GossipService, Closer, List<CommitListener>> listeners) {
+    @InternalApi BiFunction<CommitService, Closer, List<CommitListener>> listeners) {
 
   /**
    * Starts the node like {@link #start(NodeMaker)}, with the dissemination strategy from its
