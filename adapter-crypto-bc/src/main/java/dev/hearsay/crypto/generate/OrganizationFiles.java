@@ -4,16 +4,22 @@ package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
-import dev.hearsay.crypto.msp.Msp;
+import dev.hearsay.crypto.msp.FabricRules;
+import dev.hearsay.crypto.msp.MspConfiguration;
 import dev.hearsay.crypto.msp.MspFolder;
+import dev.hearsay.crypto.msp.MspPart;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.crypto.x509.CertificateSignatureVerifier;
+import dev.hearsay.crypto.x509.ChainVerifier;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.wire.config.NewChannel.Orderer;
 import dev.hearsay.wire.config.NewChannel.Ordering;
 import dev.hearsay.wire.der.PemFile;
@@ -21,10 +27,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +47,7 @@ import java.util.stream.Stream;
 @InternalApi
 public record OrganizationFiles(String mspId, Path folder) {
   private static final int DEFAULT_PORT = 7050;
+  private static final Pattern GROUP_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9.-]{1,249}");
 
   /** Larger than any MSP ID or certificate. */
   private static final int MAX_BYTES = 1 << 20;
@@ -47,14 +58,30 @@ public record OrganizationFiles(String mspId, Path folder) {
   /**
    * Returns the organization to which a directory belongs, or empty if the MSP ID is unknown. Only
    * {@link CryptoGenerator} stores the MSP ID.
+   *
+   * @throws CryptoConfigurationException if the stored MSP ID is invalid
    */
   public static Optional<OrganizationFiles> at(Path folder) {
     Path organization = folder.toAbsolutePath().normalize();
     for (int i = 0; i < LEVELS_ABOVE_MSP && !hasMspIdFile(organization); i++) {
       organization = organization.resolveSibling("");
     }
-    return read(organization.resolve(GeneratedNetwork.MSP_ID_FILE))
-        .map(mspId -> new OrganizationFiles(mspId.toUtf8().strip(), folder));
+    Path file = organization.resolve(GeneratedNetwork.MSP_ID_FILE);
+    return read(file)
+        .map(content -> requireGroupName(content.toUtf8().strip(), file))
+        .map(mspId -> new OrganizationFiles(mspId, folder));
+  }
+
+  /** The MSP ID also serves as the name of the organization's group in a channel configuration. */
+  private static String requireGroupName(String mspId, Path origin) {
+    if (!GROUP_NAME.matcher(mspId).matches()) {
+      throw new CryptoConfigurationException(
+          origin.toString(),
+          "Fabric rejects the MSP ID '%s' as an organization name"
+              .formatted(PrintableText.name(mspId)),
+          "use 1 to 249 ASCII letters, digits, dots, and hyphens, without a byte-order mark");
+    }
+    return mspId;
   }
 
   private static boolean hasMspIdFile(Path folder) {
@@ -94,12 +121,56 @@ public record OrganizationFiles(String mspId, Path folder) {
   }
 
   /**
-   * Validates the MSP the way every node in a channel will.
+   * Validates the MSP the way every Hearsay node and Fabric peer in a channel will.
    *
    * @throws CryptoConfigurationException if the MSP is invalid; the message identifies the file
    */
   public void verify(ChannelLevel level, SignatureProvider provider) {
-    var ignored = Msp.of(MspFolder.organization(msp(), mspId), level, provider);
+    FabricRules.check(
+        MspFolder.organization(msp(), requireGroupName(mspId, folder)), level, provider);
+  }
+
+  /**
+   * Validates the TLS certificates of a channel's orderers the way a Fabric orderer will. Each
+   * certificate must be unique and have a chain to a TLS CA of any orderer organization.
+   *
+   * @param organizations all orderer organizations, which have passed {@link #verify}
+   * @throws CryptoConfigurationException if a certificate is invalid; the message identifies the
+   *     file
+   */
+  public static void verifyOrderers(
+      List<OrganizationFiles> organizations, SignatureProvider provider) {
+    List<MspConfiguration.Authorities> cas =
+        organizations.stream()
+            .map(org -> MspFolder.organization(org.msp(), org.mspId).tlsAuthorities())
+            .toList();
+    ChainVerifier chains =
+        new ChainVerifier(
+                certificates(cas.stream().flatMap(each -> each.roots().stream())),
+                certificates(cas.stream().flatMap(each -> each.intermediates().stream())),
+                new CertificateSignatureVerifier(provider))
+            .forBundle(InstantSource.system());
+    Set<Certificate> seen = new HashSet<>();
+    for (Path orderer : organizations.stream().flatMap(org -> org.orderers().stream()).toList()) {
+      Certificate certificate = tlsCertificate(orderer);
+      if (chains.verify(certificate) instanceof ChainVerifier.Invalid invalid) {
+        throw new CryptoConfigurationException(
+            tlsFile(orderer).toString(),
+            "the orderer's TLS certificate has no valid chain: " + invalid.reason(),
+            "put each of its CAs in a PEM file of its own in the organization's msp/tlscacerts or"
+                + " msp/tlsintermediatecerts");
+      }
+      if (!seen.add(certificate)) {
+        throw new CryptoConfigurationException(
+            tlsFile(orderer).toString(),
+            "another orderer has the same TLS certificate",
+            "give each orderer its own");
+      }
+    }
+  }
+
+  private static List<Certificate> certificates(Stream<MspPart> files) {
+    return files.flatMap(file -> Certificate.parsePem(file.content()).stream()).toList();
   }
 
   /**
@@ -137,7 +208,7 @@ public record OrganizationFiles(String mspId, Path folder) {
           endpoints.isEmpty()
               ? Endpoint.of(String.valueOf(node.getFileName()), DEFAULT_PORT)
               : endpoints.get(orderers.size());
-      orderers.add(new Orderer(endpoint, tlsCertificate(node)));
+      orderers.add(new Orderer(endpoint, tlsCertificate(node).pem()));
     }
     return new Ordering(organization, orderers);
   }
@@ -179,14 +250,21 @@ public record OrganizationFiles(String mspId, Path folder) {
     }
   }
 
-  private static Bytes tlsCertificate(Path orderer) {
-    Path file = orderer.resolve("tls").resolve("server.crt");
-    return read(file)
+  private static Path tlsFile(Path orderer) {
+    return orderer.resolve("tls").resolve("server.crt");
+  }
+
+  /** Returns the first certificate in the file, which may also contain a chain or a private key. */
+  private static Certificate tlsCertificate(Path orderer) {
+    Path file = tlsFile(orderer);
+    return read(file).map(PemFile::blocks).orElse(List.of()).stream()
+        .flatMap(block -> Certificate.parse(block.content()).stream())
+        .findFirst()
         .orElseThrow(() ->
             new CryptoConfigurationException(
                 file.toString(),
                 "cannot read the TLS certificate of the orderer",
-                "check the file and its permissions"));
+                "check that the file is readable and contains a certificate"));
   }
 
   /** Returns a file's content, or empty if the file is unreadable, empty or too large. */

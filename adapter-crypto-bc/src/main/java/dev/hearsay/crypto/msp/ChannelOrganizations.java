@@ -115,7 +115,7 @@ public final class ChannelOrganizations {
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
    */
   public static ChannelLevel requiredLevel(Path folder) {
-    return certificates(folder, "cacerts", "signcerts")
+    return certificates(folder, "cacerts", "intermediatecerts", "signcerts")
         .map(Certificate::requiredLevel)
         .max(Comparator.naturalOrder())
         .orElse(ChannelLevel.V1_4_3);

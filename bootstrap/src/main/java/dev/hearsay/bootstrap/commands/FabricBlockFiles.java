@@ -61,6 +61,8 @@ public final class FabricBlockFiles implements BlockFiles {
             chosen,
             members.stream().map(org -> member(org).inChannel(org.addresses())).toList(),
             orderers.stream().map(org -> orderer(org).ordering(org.addresses())).toList());
+    OrganizationFiles.verifyOrderers(
+        orderers.stream().map(FabricBlockFiles::orderer).toList(), signatures);
     ChannelFile written = ChannelFile.create(file, created, signatures.hash());
     return new Genesis(
         written.config(),

@@ -55,7 +55,11 @@ class ChannelCreateCommandTest {
 
   /** Generates two organizations and an orderer, and returns their directory. */
   private static Path generate(String algorithm) {
-    Path out = folder.resolve(algorithm);
+    return generate(algorithm, algorithm);
+  }
+
+  private static Path generate(String algorithm, String directory) {
+    Path out = folder.resolve(directory);
     List<String> args = new ArrayList<>(List.of("crypto", "generate", "--out=" + out));
     args.addAll(List.of("--org=Org1MSP:1", "--org=Org2MSP:1", "--orderer-org=OrdererMSP"));
     args.addAll(List.of("--algorithm=" + algorithm, "--if-missing"));
@@ -135,7 +139,8 @@ class ChannelCreateCommandTest {
     for (int i = 1; i <= ORGANIZATIONS; i++) {
       args.add("--org=Org%sMSP=%s/peerOrganizations/org1".formatted(i, keys));
       args.addAll(List.of("--anchor=a%s:1".formatted(i), "--anchor=b%s:2".formatted(i)));
-      args.add("--orderer-org=Orderer%sMSP=%s/ordererOrganizations/orderer".formatted(i, keys));
+      Path own = generate("p256", "orderers" + i);
+      args.add("--orderer-org=Orderer%sMSP=%s/ordererOrganizations/orderer".formatted(i, own));
       args.add("--orderer=o%s:3".formatted(i));
     }
 
@@ -232,6 +237,13 @@ class ChannelCreateCommandTest {
     CommandResult doctor = examine(keys, "bc", "v2.block");
     assertThat(doctor.exitCode()).isEqualTo(1);
     assertThat(doctor.out()).contains("which requires the channel capability V3_0");
+  }
+
+  @Test
+  void orderersWithTheSameTlsCertificateAreAnError() {
+    assertError(
+        create("a", org1, orderer, "--orderer-org=B=" + keys + "/ordererOrganizations/orderer"),
+        "server.crt: another orderer has the same TLS certificate");
   }
 
   @Test
