@@ -105,7 +105,8 @@ public final class CertificateAuthority {
   /**
    * Loads a CA from the PEM files that contain its certificate and private key.
    *
-   * @throws CryptoConfigurationException if either file cannot be read
+   * @throws CryptoConfigurationException if either file cannot be read, or the key does not match
+   *     the certificate
    */
   static CertificateAuthority open(
       Owner owner, Path certificateFile, Path keyFile, SignatureAlgorithm algorithm) {
@@ -121,6 +122,12 @@ public final class CertificateAuthority {
           new KeyPair(
               factory.generatePublic(new X509EncodedKeySpec(certificate.publicKey().getEncoded())),
               factory.generatePrivate(new PKCS8EncodedKeySpec(key)));
+      if (!isPair(keys, algorithm.newSignature(owner.provider()))) {
+        throw new CryptoConfigurationException(
+            keyFile.toString(),
+            "the key does not match the certificate in " + certificateFile,
+            "restore the CA's private key");
+      }
       X500Name name = X500Name.getInstance(certificate.subject().toArray());
       return new CertificateAuthority(owner, certificate, name, keys, algorithm);
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -129,6 +136,16 @@ public final class CertificateAuthority {
           "contains no CA (" + e + ")",
           "generate the network again");
     }
+  }
+
+  private static boolean isPair(KeyPair keys, Signature signature) throws GeneralSecurityException {
+    byte[] message = keys.getPublic().getEncoded();
+    signature.initSign(keys.getPrivate());
+    signature.update(message);
+    byte[] signed = signature.sign();
+    signature.initVerify(keys.getPublic());
+    signature.update(message);
+    return signature.verify(signed);
   }
 
   /** Creates an intermediate CA that has the same owner and key algorithm as this CA. */

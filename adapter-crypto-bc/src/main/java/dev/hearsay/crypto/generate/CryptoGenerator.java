@@ -9,6 +9,12 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Authorities;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
+import dev.hearsay.crypto.msp.FabricRules;
+import dev.hearsay.crypto.msp.Msp;
+import dev.hearsay.crypto.msp.MspFolder;
+import dev.hearsay.crypto.msp.MspPart;
+import dev.hearsay.crypto.msp.MspValidation;
+import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
@@ -28,6 +34,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,7 +116,7 @@ public final class CryptoGenerator {
    * @param plugins returns the algorithm of a CA whose key Fabric does not support
    * @return the nodes that were added
    * @throws CryptoConfigurationException if the directory is not writable, or the files of a CA
-   *     cannot be read
+   *     cannot be used
    */
   @InternalApi
   public List<Member> extend(
@@ -125,7 +132,10 @@ public final class CryptoGenerator {
         if (!Files.exists(folder.path())) {
           var ignored = batch.create(folder, identityKeys(identities)).generate();
         } else if (!missing.isEmpty()) {
-          missing.forEach(batch.open(folder, plugins)::writeNode);
+          OrganizationGenerator organization = batch.open(folder, plugins);
+          FabricRules.checkRoot(part(folder.certificateOf(CA)), organization.verifier());
+          FabricRules.checkCa(part(folder.certificateOf(TLS_CA)));
+          missing.forEach(organization::writeNode);
         }
         added.addAll(missing);
       }
@@ -144,7 +154,7 @@ public final class CryptoGenerator {
    * @return the nodes whose certificates were replaced
    * @throws IllegalArgumentException if a node is not part of the settings
    * @throws CryptoConfigurationException if the directory is not writable, or the files of a node
-   *     or a CA cannot be read
+   *     or a CA cannot be used
    */
   @InternalApi
   public List<Member> renew(
@@ -175,6 +185,10 @@ public final class CryptoGenerator {
 
   private static boolean exists(Member node) {
     return Files.exists(node.mspFolder());
+  }
+
+  private static MspPart part(Path file) {
+    return new MspPart(file.toString(), PemFile.read(file));
   }
 
   private static Certificate read(Path file) {
@@ -308,7 +322,17 @@ public final class CryptoGenerator {
                       file.toString(),
                       "the CA's key algorithm is not supported",
                       "install the plugin that provides the algorithm"));
-      return new OrganizationGenerator(this, folder, identities, authorities(folder, identities));
+      Authorities authorities = authorities(folder, identities);
+      requireUnexpired(file, root);
+      requireUnexpired(folder.certificateOf(TLS_CA), authorities.tls().certificate());
+      return new OrganizationGenerator(this, folder, identities, authorities);
+    }
+
+    private void requireUnexpired(Path file, Certificate ca) {
+      if (clock.instant().isAfter(ca.notAfter())) {
+        throw new CryptoConfigurationException(
+            file.toString(), "the CA expired at " + ca.notAfter(), "generate the network again");
+      }
     }
   }
 
@@ -400,7 +424,9 @@ public final class CryptoGenerator {
 
     void renew(Member node) {
       Path file = enrollmentFile(node);
-      files.replace(file, enrollment(node, folder.role(), read(file).publicKey()));
+      Bytes renewed = enrollment(node, folder.role(), read(file).publicKey());
+      requireMember(node, renewed);
+      files.replace(file, renewed);
 
       Path tlsFile = node.tlsFolder().resolve("server.crt");
       Certificate old = read(tlsFile);
@@ -408,13 +434,35 @@ public final class CryptoGenerator {
       files.replace(tlsFile, tlsCertificate(node, hosts, old.publicKey()));
     }
 
+    /** The node's MSP directory is not rewritten, and may trust a different CA. */
+    private void requireMember(Member node, Bytes certificate) {
+      Msp msp = Msp.of(MspFolder.organization(node.mspFolder(), plan.mspId()), verifier());
+      if (msp.validate(ParsedIdentity.of(msp.org(), certificate))
+          instanceof MspValidation.Rejected rejected) {
+        throw new CryptoConfigurationException(
+            folder.certificateOf(CA).toString(),
+            node.mspFolder() + " would reject the new certificate: " + rejected.detail(),
+            "restore the CA that issued the node's certificate");
+      }
+    }
+
+    SignatureProvider verifier() {
+      return libraries.supports(authorities.identities().certificate().publicKey())
+          ? libraries
+          : libraries.with(identities.signatures());
+    }
+
     private static Path enrollmentFile(Member member) {
       return member.mspFolder().resolve("signcerts").resolve(member.name() + "-cert.pem");
     }
 
     private Bytes enrollment(Member member, Role role, SubjectPublicKeyInfo key) {
+      // An MSP validates a chain as of the start of the member's certificate.
+      Instant notBefore =
+          Collections.max(
+              List.of(batch.notBefore, authorities.identities().certificate().notBefore()));
       CertificateRequest request =
-          CertificateRequest.member(member.name(), role, key, batch.notBefore, batch.notAfter);
+          CertificateRequest.member(member.name(), role, key, notBefore, batch.notAfter);
       return authorities.identities().issue(request).pem();
     }
 

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.crypto.BcCrypto;
@@ -11,6 +12,7 @@ import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.fixture.Providers;
 import dev.hearsay.crypto.fixture.TestNetworks;
+import dev.hearsay.crypto.fixture.TestOrg;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.msp.KeyFile;
@@ -24,6 +26,8 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,13 +35,16 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -94,6 +101,84 @@ final class CryptoGeneratorTest {
     assertThat(BcCrypto.open(renewed, Providers.AUTO.with(algorithm), TestNetworks.NOW).service())
         .extracting(service -> service.self().org().mspId())
         .isEqualTo("Org1MSP");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ca", "tlsca"})
+  void extendRefusesAKeyThatDoesNotMatchItsCa(String ca) {
+    TestNetworks.organization(folder);
+    Path key = org1(ca + "/priv_sk");
+    TestNetworks.write(key, PemFile.read(org1("peers/peer0.org1/tls/server.key")));
+
+    assertRefused(() -> extend(TestNetworks.NOW), key + ": the key does not match");
+  }
+
+  @Test
+  void extendRefusesAnExpiredCa() {
+    TestNetworks.organization(folder);
+
+    assertRefused(
+        () -> extend(TestNetworks.NOW.plus(Duration.ofDays(4000))),
+        org1("ca/ca.org1-cert.pem") + ": the CA expired");
+  }
+
+  @Test
+  void extendRefusesAnIntermediateCa() {
+    TestNetworks.organization(folder);
+    TestOrg other = new TestOrg("Other");
+    Path file = replaceCa(other.intermediate(other.root(), "sub"));
+
+    assertRefused(() -> extend(TestNetworks.NOW), file + ": Fabric rejects");
+  }
+
+  @Test
+  void addedNodeDoesNotPredateItsCa() {
+    TestNetworks.organization(folder);
+
+    Member added = extend(TestNetworks.NOW.minusSeconds(30)).getFirst();
+
+    assertThat(open(added, "Org1MSP").self().org().mspId()).isEqualTo("Org1MSP");
+  }
+
+  @Test
+  void renewRefusesACaThatTheNodeDoesNotTrust() {
+    TestNetworks.organization(folder);
+    Path file = replaceCa(new TestOrg("Other").root());
+    CryptoGenerator generator = new CryptoGenerator(Clock.fixed(TestNetworks.NOW, ZoneOffset.UTC));
+    GeneratorSettings settings = settings(List.of(OrganizationPlan.of("Org1MSP", 2)));
+
+    assertRefused(
+        () ->
+            generator.renew(
+                settings, List.of("peer0.org1"), NodeHosts.NONE, ca -> Optional.empty()),
+        file + ": " + org1("peers/peer0.org1/msp") + " would reject");
+  }
+
+  private Path org1(String file) {
+    return folder.resolve("peerOrganizations/org1").resolve(file);
+  }
+
+  private Path replaceCa(CertificateAuthority ca) {
+    Path file = org1("ca/ca.org1-cert.pem");
+    TestNetworks.write(file, ca.certificate().pem());
+    TestNetworks.write(
+        org1("ca/priv_sk"), PemBlock.encode("PRIVATE KEY", ca.keys().getPrivate().getEncoded()));
+    return file;
+  }
+
+  private List<Member> extend(Instant now) {
+    return new CryptoGenerator(Clock.fixed(now, ZoneOffset.UTC))
+        .extend(
+            settings(List.of(OrganizationPlan.of("Org1MSP", 3))),
+            KeyAlgorithm.P256.algorithm(),
+            NodeHosts.NONE,
+            ca -> Optional.empty());
+  }
+
+  private static void assertRefused(ThrowingCallable action, String message) {
+    assertThatExceptionOfType(CryptoConfigurationException.class)
+        .isThrownBy(action)
+        .withMessageStartingWith(message);
   }
 
   private static MessageCryptoService open(Member member, String mspId) {
