@@ -42,6 +42,7 @@ public final class ChannelOrganizations {
    */
   public static Organization read(Path folder, String mspId, List<Endpoint> anchors) {
     MspConfiguration configuration = reencoded(MspFolder.organization(folder, mspId));
+    requireNoOtherCrls(folder, configuration.revocations());
     return new Organization(
         new OrgId(mspId),
         MspConfigCodec.encode(configuration),
@@ -106,6 +107,21 @@ public final class ChannelOrganizations {
     }
     Bytes der = PemBlock.first(file.content()).map(PemBlock::content).orElse(file.content());
     return new MspPart(file.origin(), PemBlock.encode("X509 CRL", der.toArray()));
+  }
+
+  /**
+   * Nodes apply a CRL in any of their own files, but a channel gets only those directly in {@code
+   * crls}.
+   */
+  private static void requireNoOtherCrls(Path folder, List<MspPart> included) {
+    for (MspPart file : new MspFiles(folder).mayContainCrls()) {
+      if (RevocationList.countIn(file.content()) > 0
+          && included.stream().noneMatch(crl -> crl.origin().equals(file.origin()))) {
+        throw file.unusable(
+            "contains a CRL that the channel would not get",
+            "give each CRL its own file, directly in crls");
+      }
+    }
   }
 
   /**

@@ -52,6 +52,18 @@ final class ChannelOrganizationsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"crls/2027/a", "cacerts/a"})
+  void crlThatTheChannelWouldNotGetIsReported(String file) {
+    TestOrg org = new TestOrg("Org1MSP");
+    write("cacerts/a", org.root().certificate().pem());
+    write(file, Bytes.concat(List.of(org.root().certificate().pem(), crl(org))));
+
+    assertThatExceptionOfType(CryptoConfigurationException.class)
+        .isThrownBy(this::read)
+        .withMessageContaining(folder.resolve(file) + ": contains a CRL");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "cacerts",
