@@ -28,7 +28,7 @@ final class NameSyntax {
           "(?s)(?<scheme>[a-zA-Z][a-zA-Z0-9+.-]*+:)?+(?://(?<authority>[^/?#]*+))?+(?<path>[^?#]*+)[^#]*+(?<fragment>.*+)");
   private static final Pattern AUTHORITY =
       Pattern.compile(
-          "(?:[\\w.:~!$&'()*+,;=%-]*+@)*+(?<host>\\[[^\\]]++]|[\\w.~!$&'()*+,;=<>\"-]*+)(?::\\d*+)?+");
+          "^(?:[\\w.:~!$&'()*+,;=%-]*+@)*+(?<host>\\[[\\w.:%]++]|[\\w.~!$&'()*+,;=<>\"-]*+)(?::\\d*+)?+");
   private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
   private static final Pattern BAD_CHARACTER = Pattern.compile("^[^#]*\\p{Cntrl}");
 

@@ -25,7 +25,7 @@ class PrivateDataInteropTest {
   void fabricPeerEndorsesWithTheAcknowledgementOfANode(FabricNetwork network) {
     FabricPeer endorser = network.peer(1, 0);
     FabricPeer late = network.peer(1, 1);
-    late.stop();
+    startOnly(endorser, late);
     try (HearsayPeer node = HearsayPeer.of(network, 1)) {
       awaitOnly(node, endorser, late);
 
@@ -62,7 +62,7 @@ class PrivateDataInteropTest {
       FabricNetwork network, BiFunction<NodeBuilder, Path, NodeBuilder> channel) {
     FabricPeer endorser = network.peer(1, 0);
     FabricPeer late = network.peer(1, 1);
-    late.stop();
+    startOnly(endorser, late);
     Path directory = network.unusedMember(1).mspFolder().resolveSibling("");
     int port = TestPorts.next();
     NodeBuilder builder =
@@ -77,8 +77,8 @@ class PrivateDataInteropTest {
       await("the endorser knows the node")
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(() -> network.approve("first", endorser));
-      network.approve("second", endorser);
+          .untilAsserted(() -> network.approve("first" + port, endorser));
+      network.approve("second" + port, endorser);
       await("the node has the blocks")
           .atMost(TIMEOUT)
           .until(() ->
@@ -89,8 +89,8 @@ class PrivateDataInteropTest {
       late.start();
 
       late.awaitHeight(FabricNetwork.CHANNEL, network.height());
-      assertThat(late.hasApproval("first")).isTrue();
-      assertThat(late.hasApproval("second")).isTrue();
+      assertThat(late.hasApproval("first" + port)).isTrue();
+      assertThat(late.hasApproval("second" + port)).isTrue();
     }
   }
 
@@ -101,5 +101,12 @@ class PrivateDataInteropTest {
         .until(
             () -> endorser.members().keySet(),
             peers -> peers.contains(node.endpoint()) && !peers.contains(stopped.endpoint()));
+  }
+
+  private static void startOnly(FabricPeer endorser, FabricPeer other) {
+    if (!endorser.isAlive()) {
+      endorser.start();
+    }
+    other.stop();
   }
 }

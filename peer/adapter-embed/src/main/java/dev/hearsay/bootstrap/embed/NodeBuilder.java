@@ -115,7 +115,7 @@ public final class NodeBuilder {
    * @param ledger the factory for the store that holds the channel's blocks
    * @param blocks the consumer of the channel's blocks
    * @param gaps what happens if a block is missing
-   * @param blockLog the file that holds the ledger, if there is one
+   * @param blockLog the file that holds the ledger, or null
    * @param hasOwnLedger whether the application supplied the ledger
    */
   private record Channel(
@@ -123,7 +123,7 @@ public final class NodeBuilder {
       Function<CryptoAdapter, LedgerStore> ledger,
       Consumer<LedgerBlock> blocks,
       GapPolicy gaps,
-      Optional<Path> blockLog,
+      @Nullable Path blockLog,
       boolean hasOwnLedger) {}
 
   /** Loads a node's identity when the node starts. */
@@ -241,8 +241,7 @@ public final class NodeBuilder {
 
   /** Joins a channel like {@link #channel(Path, Consumer)}, with a policy for missing blocks. */
   public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
-    return add(
-        new Channel(file, crypto -> LedgerStore.none(), blocks, gaps, Optional.empty(), false));
+    return add(new Channel(file, crypto -> LedgerStore.none(), blocks, gaps, null, false));
   }
 
   /**
@@ -280,7 +279,7 @@ public final class NodeBuilder {
             crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT),
             blocks,
             gaps,
-            Optional.of(blockLog),
+            blockLog,
             false));
   }
 
@@ -303,8 +302,7 @@ public final class NodeBuilder {
    */
   public NodeBuilder channel(
       Path file, Ledger ledger, Consumer<LedgerBlock> blocks, GapPolicy gaps) {
-    return add(
-        new Channel(file, crypto -> channel -> ledger, blocks, gaps, Optional.empty(), true));
+    return add(new Channel(file, crypto -> channel -> ledger, blocks, gaps, null, true));
   }
 
   private NodeBuilder add(Channel channel) {
@@ -571,7 +569,7 @@ public final class NodeBuilder {
       ledgers.put(file.channel(), channel.ledger().apply(own));
       files.add(file);
       policies.put(file.channel(), channel.gaps());
-      blockLogs.put(file.channel(), channel.blockLog());
+      blockLogs.put(file.channel(), Optional.ofNullable(channel.blockLog()));
     }
     NodeRuntime runtime = closer.register(new NodeRuntime());
     Transport links = transport == null ? serve(address) : transport;

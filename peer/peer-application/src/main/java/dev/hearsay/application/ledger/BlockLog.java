@@ -54,6 +54,8 @@ import org.slf4j.LoggerFactory;
 public final class BlockLog implements Ledger {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockLog.class);
+  private static final Pattern COMPANION =
+      Pattern.compile("(?:\\.(?:index|history|audit|old-\\d++|from-\\d++))++");
 
   /**
    * The number of bytes between checkpoints. When the log is opened after a crash, about this many
@@ -504,15 +506,16 @@ public final class BlockLog implements Ledger {
 
   /** Removes other users' access to the files of a log that are rarely or never opened. */
   private static void restrictCompanions(Path log) {
-    Pattern names =
-        Pattern.compile(
-            Pattern.quote(String.valueOf(log.getFileName()))
-                + "(\\.(index|history|audit|old-\\d+|from-\\d+))+");
+    String prefix = String.valueOf(log.getFileName());
     try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(
-            log.toAbsolutePath().resolveSibling(""),
-            file -> names.matcher(String.valueOf(file.getFileName())).matches())) {
-      files.forEach(FileAccess.GROUP::restrict);
+        Files.newDirectoryStream(log.toAbsolutePath().resolveSibling(""))) {
+      for (Path file : files) {
+        String name = String.valueOf(file.getFileName());
+        if (name.startsWith(prefix)
+            && COMPANION.matcher(name.substring(prefix.length())).matches()) {
+          FileAccess.GROUP.restrict(file);
+        }
+      }
     } catch (IOException | DirectoryIteratorException unlisted) {
       // The log is usable even if its directory cannot be listed.
     }
