@@ -23,8 +23,9 @@ final class SeedsReport {
   /**
    * Reasons of {@code PrivateDataHandler}, which runs above a node and not in simulations; of
    * orderers that change, which those of simulated channels do not; of an application that sends
-   * without waiting, which no scenario does; and of a crypto adapter that throws, which the
-   * simulated one cannot.
+   * without waiting, which no scenario does; of a crypto adapter that throws, which the simulated
+   * one cannot; and of a consumer that waits with a full buffer, which {@code PushedBlocksTest}
+   * covers because no scenario has that many blocks.
    */
   private static final Set<Rejection> NOT_SIMULATED =
       EnumSet.of(
@@ -34,6 +35,7 @@ final class SeedsReport {
           Rejection.NOT_STORED,
           Rejection.STORE_FAILED,
           Rejection.CRYPTO_ADAPTER_FAILED,
+          Rejection.WAITING_FOR_BLOCK,
           Rejection.TOO_MANY_PENDING_ACKS);
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
