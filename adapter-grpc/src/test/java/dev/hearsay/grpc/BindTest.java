@@ -15,8 +15,10 @@ import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A node whose server is opened before the node is started. */
+@Isolated("lists the gRPC servers of the whole JVM")
 class BindTest {
 
   @AutoClose private final TestNodes nodes = new TestNodes();

@@ -4,6 +4,9 @@ package dev.hearsay.bootstrap.embed;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 
 /**
  * Starts, uses and closes two nodes in random order, with callbacks that misbehave. Each node
@@ -35,8 +39,8 @@ public final class UnrulyApplication implements Runnable {
   public void run() {
     BlockMaker orderer = network.orderer();
     List<Bytes> chain = new ArrayList<>();
-    List<Instance> nodes = new ArrayList<>(List.of(new Instance(0, "localhost:0")));
-    nodes.add(new Instance(1, "localhost:0", nodes.getFirst().node.endpoint()));
+    List<Instance> nodes = new ArrayList<>(List.of(new Instance(0, freeEndpoint())));
+    nodes.add(new Instance(1, freeEndpoint(), nodes.getFirst().node.endpoint()));
     for (int step = 0; step < STEPS; step++) {
       int peer = random.nextInt(2);
       Instance instance = nodes.get(peer);
@@ -53,6 +57,26 @@ public final class UnrulyApplication implements Runnable {
     nodes.forEach(Instance::close);
     if (!violations.isEmpty()) {
       throw new AssertionError(violations);
+    }
+  }
+
+  /**
+   * Returns an endpoint below the ephemeral port range. The operating system could give an
+   * ephemeral port to another test while the node restarts.
+   */
+  private static String freeEndpoint() {
+    return "localhost:"
+        + IntStream.range(32_100, 32_700)
+            .filter(UnrulyApplication::isFree)
+            .findFirst()
+            .orElseThrow();
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return probe.isBound();
+    } catch (IOException taken) {
+      return false;
     }
   }
 
