@@ -47,7 +47,9 @@ class DocumentedKeysTest {
   }
 
   private static <T> void assertDefault(Key<T> key, String documented) {
-    if (documented.isEmpty()) {
+    if (documented.equals("required")) {
+      assertThat(key).isEqualTo(PeerKeys.TLS_ENABLED);
+    } else if (documented.isEmpty()) {
       assertThat(key.meansDefault(key.fallback()))
           .withFailMessage("the manual omits the default of %s: %s", key.path(), key.fallback())
           .isTrue();

@@ -170,7 +170,7 @@ class AdminInterfaceTest {
     "GET, /members, 200",
     "GET, /members/peer1.org1, 200",
     "GET, /members/x, 404",
-    "POST, /members, 405",
+    "POST, /members, 403",
     "GET, /events?after=x, 400",
     "GET, /, 200",
     "GET, /map/index.html, 200",

@@ -90,6 +90,7 @@ class ChannelCreateCommandTest {
           localMspId: Org1MSP
           mspConfigPath: peerOrganizations/org1/peers/peer0.org1/msp
           listenAddress: "%1$s"
+          tls: {enabled: false}
           gossip: {endpoint: "%1$s", bootstrap: "%1$s"}
         hearsay: {adminAddress: "off", crypto: %2$s}
         """
