@@ -56,6 +56,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>**/AbstractOnly*</include>
                 <include>**/KeylessChain*</include>
                 <include>**/KeylessFixture*</include>
                 <include>**/Stations*</include>

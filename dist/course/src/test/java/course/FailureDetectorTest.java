@@ -123,7 +123,6 @@ class FailureDetectorTest {
               changed.aliveTimeInterval = FailureDetector.interval();
               changed.aliveExpirationTimeout = timeout;
             });
-    return new NodeSettings(
-        node.connections(), discovery, node.push(), node.trust(), node.channels(), node.service());
+    return node.with(discovery);
   }
 }

@@ -12,7 +12,7 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.crypto.x509.Certificate;
-import dev.hearsay.domain.port.SigningService.CertificateDates;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -9,7 +9,6 @@ import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -20,9 +19,10 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.domain.port.SigningService.CertificateDates;
 import dev.hearsay.domain.port.StrictCryptoService;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * the {@link TrustRegistry}, and signs with the node's own key. The first validation of an identity
  * takes milliseconds; valid identities are then cached. Thread-safe.
  */
-public final class BcMessageCryptoService implements StrictCryptoService, CertificateDates {
+public final class BcMessageCryptoService implements StrictCryptoService {
 
   /**
    * This cache size is enough for the signers of one block. Signers that do not fit in the cache
@@ -55,8 +55,7 @@ public final class BcMessageCryptoService implements StrictCryptoService, Certif
 
   private final SigningIdentity self;
   private final TrustRegistry trust;
-  private final Instant validFrom;
-  private final @Nullable Validity earlierCa;
+  private final CertificateDates dates;
   private final BoundedCache<PkiId, String> names =
       new BoundedCache<>(
           MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
@@ -81,24 +80,19 @@ public final class BcMessageCryptoService implements StrictCryptoService, Certif
   BcMessageCryptoService(SigningIdentity self, TrustRegistry trust, @Nullable Validity earlierCa) {
     this.self = self;
     this.trust = trust;
-    this.earlierCa = earlierCa;
+
     Optional<Certificate> certificate =
         ParsedIdentity.parse(self.identity().identity())
             .flatMap(own -> Certificate.parsePem(own.idBytes()));
     certificate.ifPresent(own -> names.put(self.identity().pkiId(), own.commonName()));
-    this.validFrom = certificate.map(Certificate::notBefore).orElse(Instant.MIN);
+    this.dates =
+        new CertificateDates(
+            certificate.map(Certificate::notBefore).orElse(Instant.MIN), earlierCa);
   }
 
-  @InternalApi
   @Override
-  public Instant validFrom() {
-    return validFrom;
-  }
-
-  @InternalApi
-  @Override
-  public Optional<Validity> earlierCa() {
-    return Optional.ofNullable(earlierCa);
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.of(dates);
   }
 
   @Override

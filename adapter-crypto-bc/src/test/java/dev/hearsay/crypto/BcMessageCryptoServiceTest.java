@@ -13,7 +13,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
 import dev.hearsay.wire.common.Block;
 import java.io.IOException;
@@ -100,6 +99,11 @@ final class BcMessageCryptoServiceTest {
     }
 
     @Override
+    protected Optional<SignedData> signatureOfRevokedMember() {
+      return Optional.empty();
+    }
+
+    @Override
     protected Optional<Bytes> blockWithoutData() {
       try {
         Block header = Block.parseFrom(world.block().toArray()).toBuilder().clearData().build();
@@ -120,11 +124,6 @@ final class BcMessageCryptoServiceTest {
     protected Optional<ChannelConfig> configurationWithOtherMembers() {
       List<ChannelConfig.Organization> org1 = List.of(CryptoTestNetwork.inChannel(network.org1()));
       return Optional.of(new ChannelConfig(CHANNEL, 0, org1, org1));
-    }
-
-    @Test
-    void noSecurityCheckIsMissing() {
-      assertThat(SecurityCheck.missingFrom(world.own())).isEmpty();
     }
 
     @Override

@@ -28,6 +28,7 @@ import dev.hearsay.domain.policy.Principal.Exactly;
 import dev.hearsay.domain.policy.Principal.InRole;
 import dev.hearsay.domain.policy.Rule;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
@@ -147,7 +148,7 @@ final class ChannelPoliciesTest {
   @Test
   void policiesSeeTheRoleOfAMember() {
     accept(readers(new InRole(foreign.org(), Principal.Role.MEMBER)));
-    Signers signers = service.signer(CHANNEL, peer.identity());
+    Signers signers = LedgerCrypto.of(service).signer(CHANNEL, peer.identity());
 
     assertThat(signers.count()).isEqualTo(1);
     assertThat(signers.fits(0, new InRole(foreign.org(), Principal.Role.PEER))).isTrue();
@@ -160,8 +161,9 @@ final class ChannelPoliciesTest {
     accept(readers(new InRole(foreign.org(), Principal.Role.MEMBER)));
     SigningIdentity stranger = new TestOrg("Org3MSP").signer("peer0", Role.PEER);
 
-    assertThat(service.signer(CHANNEL, stranger.identity()).count()).isZero();
-    assertThat(service.signer(ChannelId.of("nowhere"), self.identity()).count()).isZero();
+    assertThat(LedgerCrypto.of(service).signer(CHANNEL, stranger.identity()).count()).isZero();
+    assertThat(LedgerCrypto.of(service).signer(ChannelId.of("nowhere"), self.identity()).count())
+        .isZero();
   }
 
   // ---- key algorithms

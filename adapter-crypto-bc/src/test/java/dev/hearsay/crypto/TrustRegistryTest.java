@@ -20,6 +20,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
@@ -226,18 +227,21 @@ final class TrustRegistryTest {
     SignedData signed =
         new SignedData(before.identity().identity(), MESSAGE, before.key().sign(MESSAGE));
     join(CHANNEL);
-    service.verifyPast(config(CHANNEL, List.of(org1.inChannel()), List.of(former.inChannel())), 5);
+    LedgerCrypto.of(service)
+        .verifyPast(config(CHANNEL, List.of(org1.inChannel()), List.of(former.inChannel())), 5);
 
     assertThat(isValid(5, before)).isTrue();
     assertThat(isValid(5, now)).isFalse();
     assertThat(isValid(6, before)).isFalse();
     assertThat(isValid(6, now)).isTrue();
-    assertThat(service.signers(CHANNEL, List.of(signed)).orElseThrow().count()).isEqualTo(1);
+    assertThat(LedgerCrypto.of(service).signers(CHANNEL, List.of(signed)).orElseThrow().count())
+        .isEqualTo(1);
 
-    service.verifyPresent(CHANNEL);
+    LedgerCrypto.of(service).verifyPresent(CHANNEL);
 
     assertThat(isValid(5, now)).isTrue();
-    assertThat(service.signers(CHANNEL, List.of(signed)).orElseThrow().count()).isZero();
+    assertThat(LedgerCrypto.of(service).signers(CHANNEL, List.of(signed)).orElseThrow().count())
+        .isZero();
   }
 
   private boolean isValid(long number, SigningIdentity orderer) {

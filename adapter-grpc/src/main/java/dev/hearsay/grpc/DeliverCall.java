@@ -2,14 +2,13 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.OrdererListener.Finding;
 import dev.hearsay.net.GuardedListener;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
@@ -44,14 +43,15 @@ final class DeliverCall implements DeliverStream.Reader {
   private final OrdererConnections connections;
   private final Orderer orderer;
   private final DeliverRequest request;
-  private final long last;
   private final Supplier<Bytes> envelope;
   private final GuardedListener<OrdererListener> listener;
   private final Runnable onEnd;
   private final SynchronizationContext context;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-  private long nextNumber;
+  /** The number of blocks that have arrived. */
+  private long arrived;
+
   private long permitted;
   private long waitingBytes;
 
@@ -77,7 +77,6 @@ final class DeliverCall implements DeliverStream.Reader {
   /**
    * Creates a delivery without starting it.
    *
-   * @param last the number of the last block, unsigned
    * @param envelope encodes and signs the request
    * @param onEnd runs once, before the end is reported, unless the delivery is canceled
    */
@@ -87,7 +86,6 @@ final class DeliverCall implements DeliverStream.Reader {
       DeliverStream.Pool pool,
       Orderer orderer,
       DeliverRequest request,
-      long last,
       Supplier<Bytes> envelope,
       GuardedListener<OrdererListener> listener,
       Runnable onEnd) {
@@ -100,8 +98,6 @@ final class DeliverCall implements DeliverStream.Reader {
     this.listener = listener;
     this.onEnd = onEnd;
     this.pool = pool;
-    this.last = last;
-    this.nextNumber = request.first();
     this.stream = request.content() == Content.BLOCKS ? pool.take(orderer) : null;
     this.mayBeStale = stream != null;
     this.context = stream == null ? GrpcTransports.newSynchronizationContext() : stream.context();
@@ -208,7 +204,8 @@ final class DeliverCall implements DeliverStream.Reader {
         Waiting next = new Waiting(block, (long) response.length + OVERHEAD_BYTES);
         waiting.add(next);
         waitingBytes += next.bytes();
-        if (nextNumber++ == last) {
+        arrived++;
+        if (request.endsAfter(arrived)) {
           Objects.requireNonNull(stream).finishRange();
           stream = null;
           endAfterBlocks(DeliveryEnd.SUCCESS, "the orderer has sent the requested blocks");
@@ -225,7 +222,7 @@ final class DeliverCall implements DeliverStream.Reader {
 
   @Override
   public DeliverRequest nextBlock() {
-    return new DeliverRequest(request.channel(), nextNumber, request.content());
+    return request.after(arrived);
   }
 
   @Override
@@ -236,7 +233,7 @@ final class DeliverCall implements DeliverStream.Reader {
 
   @Override
   public void onProbed(Finding finding) {
-    listener.report(target -> ProbeListener.report(target, delivery, finding));
+    listener.report(target -> target.probed(delivery, finding));
   }
 
   @Override

@@ -25,6 +25,7 @@ import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * can be replaced at any time. Different links may be used from different threads, but each link
  * must be used by only one thread at a time.
  */
-public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
+public final class GrpcComm implements Comm, TlsTrust {
 
   private final GrpcSettings settings;
   private final GrpcTransports transports;
@@ -192,7 +193,11 @@ public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
 
   @InternalApi
   @Override
-  public List<String> addressesOf(Endpoint name) {
+  public Optional<Resolver> resolver() {
+    return Optional.of(this::addressesOf);
+  }
+
+  private List<String> addressesOf(Endpoint name) {
     return connector.addressesOf(name);
   }
 

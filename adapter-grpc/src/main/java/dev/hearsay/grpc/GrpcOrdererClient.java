@@ -2,7 +2,6 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.OrdererClient;
@@ -105,21 +104,10 @@ public final class GrpcOrdererClient implements OrdererClient {
    */
   @Override
   public void deliver(long number, Orderer orderer, DeliverRequest request) {
-    deliverThrough(number, orderer, request, BlockNumbers.HIGHEST);
-  }
-
-  /**
-   * {@inheritDoc}
-   *
-   * @throws IllegalArgumentException if a delivery with this number is already running
-   */
-  @Override
-  public void deliverThrough(long number, Orderer orderer, DeliverRequest request, long last) {
-    Supplier<Bytes> envelope = () -> signed(request, last);
+    Supplier<Bytes> envelope = () -> signed(request);
     Runnable onEnd = () -> deliveries.remove(number);
     DeliverCall delivery =
-        new DeliverCall(
-            number, connections, pool, orderer, request, last, envelope, listener, onEnd);
+        new DeliverCall(number, connections, pool, orderer, request, envelope, listener, onEnd);
     if (deliveries.putIfAbsent(number, delivery) != null) {
       delivery.cancel();
       throw new IllegalArgumentException("delivery " + number + " is not new");
@@ -130,10 +118,10 @@ public final class GrpcOrdererClient implements OrdererClient {
     }
   }
 
-  private Bytes signed(DeliverRequest request, long last) {
+  private Bytes signed(DeliverRequest request) {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
-    return DeliverCodec.encode(request, last, sender, clock.instant(), Bytes.wrap(nonce));
+    return DeliverCodec.encode(request, sender, clock.instant(), Bytes.wrap(nonce));
   }
 
   @Override

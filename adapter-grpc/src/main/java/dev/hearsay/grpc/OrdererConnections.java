@@ -2,13 +2,12 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.delivery.SilentConnections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.port.OrdererListener.Finding;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -62,8 +61,7 @@ final class OrdererConnections {
       Status.UNAVAILABLE.withDescription(
           "the connection went silent, although new connections open");
 
-  private static final Status HUNG =
-      Status.UNAVAILABLE.withDescription(ProbeListener.MISSED_ORDERER);
+  private static final Status HUNG = Status.UNAVAILABLE.withDescription(Finding.MISSED_ORDERER);
 
   private final ClientChannels channels;
   private final @Nullable OrdererTls tls;
@@ -240,7 +238,7 @@ final class OrdererConnections {
      */
     void onAnswer(DeliverRequest request) {
       hasOrdererAnswered = true;
-      if (!request.asksForNewest()) {
+      if (request instanceof DeliverRequest.Range) {
         outlastsStreams = true;
       }
     }

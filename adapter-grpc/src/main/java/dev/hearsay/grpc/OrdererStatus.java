@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 
 /**
@@ -36,8 +36,12 @@ final class OrdererStatus {
                   .formatted(request.channel())
               + " certificate has expired or been revoked, or the channel is in maintenance mode";
       case NOT_FOUND ->
-          "NOT_FOUND: the orderer does not have channel %s, or does not yet have all blocks below %s"
-              .formatted(request.channel(), Long.toUnsignedString(request.first()));
+          "NOT_FOUND: the orderer does not have channel "
+              + request.channel()
+              + (request instanceof DeliverRequest.Range range
+                  ? ", or does not yet have all blocks below "
+                      + Long.toUnsignedString(range.first())
+                  : "");
       case SERVICE_UNAVAILABLE ->
           "SERVICE_UNAVAILABLE: the ordering service has no leader, or this orderer cannot read its"
               + " blocks";

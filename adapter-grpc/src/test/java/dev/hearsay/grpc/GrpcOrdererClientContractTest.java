@@ -4,11 +4,12 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.contracts.OrdererClientContract;
 import dev.hearsay.testkit.contracts.OrdererStation;
 import dev.hearsay.wire.tls.TestAuthority;
@@ -70,12 +71,18 @@ class GrpcOrdererClientContractTest extends OrdererClientContract {
 
             @Override
             public void ended(long delivery, DeliveryEnd cause, String detail) {}
+
+            @Override
+            public void tlsFailed(long delivery, TlsFailure cause) {}
+
+            @Override
+            public void probed(long delivery, Finding finding) {}
           });
 
       client.deliver(
           1,
           station.orderer(),
-          new OrdererClient.DeliverRequest(CHANNEL, first, OrdererClient.Content.BLOCKS));
+          OrdererClient.DeliverRequest.from(CHANNEL, first, OrdererClient.Content.BLOCKS));
       client.request(1, 1);
 
       assertThat(atArrival.orTimeout(20, TimeUnit.SECONDS).join())

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.SigningException;
@@ -48,8 +48,8 @@ class GrpcOrdererClientTest {
 
   private Ended endOf(GrpcOrdererClient client, Orderer orderer) {
     client.start(recorder);
-    client.deliver(0, orderer, new DeliverRequest(CHANNEL, 0, Content.HEADERS));
-    client.deliver(1, orderer, new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
+    client.deliver(0, orderer, DeliverRequest.from(CHANNEL, 0, Content.HEADERS));
+    client.deliver(1, orderer, DeliverRequest.from(CHANNEL, 0, Content.BLOCKS));
     Ended end = recorder.awaitEnd(1);
     assertThat(recorder.awaitEnd(0).cause()).as("on a shared connection").isEqualTo(end.cause());
     return end;
@@ -117,7 +117,7 @@ class GrpcOrdererClientTest {
       Ended end = endOf(client, orderer);
       // On a slow machine, a delivery can time out before it has connected.
       for (long next = 2; next < 100 && end.detail().equals("no connection within 50 ms"); next++) {
-        client.deliver(next, orderer, new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
+        client.deliver(next, orderer, DeliverRequest.from(CHANNEL, 0, Content.BLOCKS));
         end = recorder.awaitEnd(next);
       }
 
@@ -165,7 +165,7 @@ class GrpcOrdererClientTest {
     GrpcOrdererClient client = orderers.client();
     client.start(recorder);
 
-    client.deliver(1, orderer.orderer(), new DeliverRequest(CHANNEL, 0, Content.HEADERS));
+    client.deliver(1, orderer.orderer(), DeliverRequest.from(CHANNEL, 0, Content.HEADERS));
     client.request(1, 1);
 
     assertThat(recorder.awaitBlocks(1, 1).getFirst().length()).isPositive().isLessThan(100);
@@ -194,7 +194,7 @@ class GrpcOrdererClientTest {
     GrpcOrdererClient client = orderers.client();
     client.start(recorder);
     for (int i = 0; i < 10; i++) {
-      client.deliver(i, orderer.orderer(), new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
+      client.deliver(i, orderer.orderer(), DeliverRequest.from(CHANNEL, 0, Content.BLOCKS));
       client.request(i, 1);
       assertThat(recorder.awaitBlocks(i, 1)).hasSize(1);
     }
@@ -212,7 +212,7 @@ class GrpcOrdererClientTest {
     Orderer orderer = orderers.start().orderer();
     GrpcOrdererClient client = orderers.client();
     client.start(recorder);
-    DeliverRequest request = new DeliverRequest(CHANNEL, 0, Content.BLOCKS);
+    DeliverRequest request = DeliverRequest.from(CHANNEL, 0, Content.BLOCKS);
     client.deliver(1, orderer, request);
 
     assertThatThrownBy(() -> client.deliver(1, orderer, request))
@@ -229,7 +229,7 @@ class GrpcOrdererClientTest {
     client.start(recorder);
     for (long delivery : List.of(1L, 2L)) {
       client.deliver(
-          delivery, orderer.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS));
+          delivery, orderer.orderer(), DeliverRequest.from(CHANNEL, first, Content.BLOCKS));
       client.request(delivery, 1);
       recorder.awaitBlocks(delivery, 1);
     }
@@ -257,8 +257,10 @@ class GrpcOrdererClientTest {
     client.start(recorder);
 
     for (int first = 90; first >= 0; first -= 10) {
-      client.deliverThrough(
-          first, orderer.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS), first + 9);
+      client.deliver(
+          first,
+          orderer.orderer(),
+          new DeliverRequest.Range(CHANNEL, first, first + 9, Content.BLOCKS));
       client.request(first, 10);
       assertThat(recorder.awaitBlocks(first, 10)).isEqualTo(blocks.subList(first, first + 10));
       client.cancel(first);
@@ -275,15 +277,15 @@ class GrpcOrdererClientTest {
       throws InterruptedException, TimeoutException {
     TestOrderer orderer = orderers.start();
     orderer.order(10);
-    DeliverRequest request = new DeliverRequest(CHANNEL, 0, Content.BLOCKS);
+    DeliverRequest request = new DeliverRequest.Range(CHANNEL, 0, 0, Content.BLOCKS);
     GrpcOrdererClient client = orderers.client();
     client.start(recorder);
-    client.deliverThrough(1, orderer.orderer(), request, 0);
+    client.deliver(1, orderer.orderer(), request);
     client.request(1, 1);
     recorder.awaitBlocks(1, 1);
     assertThat(recorder.awaitEnd(1).cause()).isEqualTo(DeliveryEnd.SUCCESS);
 
-    client.deliverThrough(2, new Orderer(orderer.orderer().endpoint(), List.of()), request, 0);
+    client.deliver(2, new Orderer(orderer.orderer().endpoint(), List.of()), request);
 
     assertThat(recorder.awaitEnd(2).cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
     orderer.awaitNoConnections();

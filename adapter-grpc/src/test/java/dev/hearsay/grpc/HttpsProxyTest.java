@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.testkit.contracts.CommStation;
@@ -165,7 +165,7 @@ class HttpsProxyTest {
   }
 
   private static DeliverRequest request() {
-    return new DeliverRequest(ChannelId.of(TestOrderers.CHANNEL), 0, Content.BLOCKS);
+    return DeliverRequest.from(ChannelId.of(TestOrderers.CHANNEL), 0, Content.BLOCKS);
   }
 
   // ---- variables

@@ -4,14 +4,15 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.wire.tls.TestAuthority;
 import io.grpc.HandlerRegistry;
@@ -80,7 +81,7 @@ class OrdererBehindProxyTest {
     client.deliver(
         1,
         new Orderer(Endpoint.of("127.0.0.1", started.getPort()), orderers.tlsRoots()),
-        new DeliverRequest(ChannelId.of(TestOrderers.CHANNEL), 5, Content.BLOCKS));
+        DeliverRequest.from(ChannelId.of(TestOrderers.CHANNEL), 5, Content.BLOCKS));
     return nextCall();
   }
 
@@ -121,7 +122,7 @@ class OrdererBehindProxyTest {
     assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(Finding.ANSWERED);
   }
 
-  private final class Findings implements ProbeListener {
+  private final class Findings implements OrdererListener {
     @Override
     public void probed(long delivery, Finding finding) {
       findings.add(finding);
@@ -136,6 +137,12 @@ class OrdererBehindProxyTest {
     public void ended(long delivery, DeliveryEnd cause, String detail) {
       recorder.ended(delivery, cause, detail);
     }
+
+    @Override
+    public void receiving(long delivery, int bytes) {}
+
+    @Override
+    public void tlsFailed(long delivery, TlsFailure cause) {}
   }
 
   private final class AnyMethod extends HandlerRegistry {

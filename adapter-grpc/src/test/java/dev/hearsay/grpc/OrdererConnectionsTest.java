@@ -4,9 +4,9 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
@@ -46,9 +46,12 @@ class OrdererConnectionsTest {
   }
 
   private long watch(Orderer target, long block) {
+    return ask(target, new DeliverRequest.Range(CHANNEL, block, block, Content.HEADERS));
+  }
+
+  private long ask(Orderer target, DeliverRequest request) {
     long delivery = deliveries++;
-    client.deliverThrough(
-        delivery, target, new DeliverRequest(CHANNEL, block, Content.HEADERS), block);
+    client.deliver(delivery, target, request);
     client.request(delivery, 1);
     return delivery;
   }
@@ -60,7 +63,7 @@ class OrdererConnectionsTest {
   /** Starts a delivery without an end, and waits until it has reached the orderer. */
   private long follow() {
     long delivery = deliveries++;
-    client.deliver(delivery, orderer.orderer(), new DeliverRequest(CHANNEL, 0, Content.HEADERS));
+    client.deliver(delivery, orderer.orderer(), DeliverRequest.from(CHANNEL, 0, Content.HEADERS));
     client.request(delivery, 1);
     recorder.awaitBlocks(delivery, 1);
     return delivery;
@@ -91,7 +94,7 @@ class OrdererConnectionsTest {
   @Test
   void requestForTheNewestBlockLeavesNoConnectionOpen()
       throws InterruptedException, TimeoutException {
-    assertSucceeds(watch(DeliverRequest.newest(CHANNEL).first()));
+    assertSucceeds(ask(orderer.orderer(), new DeliverRequest.NewestHeader(CHANNEL)));
 
     assertThat(orderer.awaitCompleted(1)).isTrue();
     orderer.awaitNoConnections();
@@ -102,7 +105,7 @@ class OrdererConnectionsTest {
       throws InterruptedException, TimeoutException {
     long watch = watch(1);
     // The answer to this request shows that the connection has been established.
-    assertSucceeds(watch(DeliverRequest.newest(CHANNEL).first()));
+    assertSucceeds(ask(orderer.orderer(), new DeliverRequest.NewestHeader(CHANNEL)));
 
     client.cancel(watch);
 
@@ -186,7 +189,7 @@ class OrdererConnectionsTest {
       ClientChannels channels =
           new ClientChannels(
               transports, HttpsProxy.at(""), minute, minute, minute, GrpcLimits.Sizes.DEFAULTS);
-      DeliverRequest request = new DeliverRequest(CHANNEL, 0, Content.HEADERS);
+      DeliverRequest request = DeliverRequest.from(CHANNEL, 0, Content.HEADERS);
       OrdererConnections.Connection connection =
           new OrdererConnections(channels, null, Duration.ZERO).acquire(orderer.orderer(), request);
       ManagedChannel channel = connection.channel();

@@ -4,10 +4,10 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.testkit.contracts.CommStation;
@@ -87,7 +87,7 @@ class SlowLookupTest {
             orderers.settings(timeout), UnaryOperator.identity(), InstantSource.system());
     OrdererRecorder recorder = new OrdererRecorder();
     client.start(recorder);
-    client.deliver(1, orderer, new DeliverRequest(ChannelId.of(TestOrderers.CHANNEL), 0, content));
+    client.deliver(1, orderer, DeliverRequest.from(ChannelId.of(TestOrderers.CHANNEL), 0, content));
     return recorder.awaitEnd(1);
   }
 

@@ -3,7 +3,7 @@
 package dev.hearsay.metrics;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
@@ -13,12 +14,9 @@ import dev.hearsay.domain.event.GossipEvent.PrivateDataStep;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
 import dev.hearsay.domain.event.GossipEvent.Queue;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.InlineListener;
-import dev.hearsay.domain.port.Metric;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -40,14 +38,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Defines all of a node's Prometheus metrics, and updates them from the node's events.
@@ -62,9 +57,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This class is thread-safe. Each event costs a few atomic increments.
  */
-public final class PrometheusGossipMetrics implements InlineListener, Metric.Sink {
+public final class PrometheusGossipMetrics implements InlineListener {
 
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final String CHANNEL = "channel";
   private static final String ROUTE = "route";
   private static final double NANOS_PER_SECOND = 1e9;
@@ -75,9 +69,6 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
   };
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
-
-  /** True until a {@link Metric} arrives, or until the warning that none does has been logged. */
-  private final AtomicBoolean mayBeWrapped = new AtomicBoolean(true);
 
   /** For each metric whose first label is {@link #CHANNEL}, removes the series of a channel. */
   private final List<Consumer<String>> seriesRemovers = new ArrayList<>();
@@ -222,8 +213,24 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
-  private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
-  private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
+  private final Gauge standingIn =
+      gauge(
+          "gossip_leader_election_standing_in",
+          "1 if this node fetches blocks in place of the leader",
+          CHANNEL);
+  private final Gauge watchingOrderer =
+      gauge(
+          "gossip_orderer_watching",
+          "1 if this follower is connected to an orderer that has no new block",
+          CHANNEL);
+  private final Gauge privateDataCryptoFailure =
+      gauge(
+          "gossip_private_data_crypto_failure_timestamp_seconds",
+          "when the crypto adapter's failure last made this node refuse private data, or 0",
+          CHANNEL);
+  private final Counter unreadableBlocks =
+      counter(
+          "gossip_state_unreadable_blocks", "failed attempts to read a block for a peer", CHANNEL);
 
   private volatile List<Stall> stalls = List.of();
 
@@ -239,20 +246,13 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
     gauge(
             "gossip_start_time_seconds",
             "when the counters started from zero, in seconds since the Unix epoch")
-        .set((double) Instant.now().getEpochSecond());
+        .set(epochSeconds(Instant.now()));
     for (Lane lane : Lane.values()) {
       verificationDurations.put(lane, verificationDuration.labelValues(lane.name()));
     }
     for (PrivateDataStep step : PrivateDataStep.values()) {
       String name = "gossip_privdata_" + step.name().toLowerCase(Locale.ROOT) + "_duration";
       privateDataDurations.put(step, histogram(name, helpOf(step), CHANNEL));
-    }
-    for (Metric metric : Metric.values()) {
-      if (metric.isCounter()) {
-        counters.put(metric, counter(metric.seriesName(), metric.help(), CHANNEL));
-      } else {
-        gauges.put(metric, gauge(metric.seriesName(), metric.help(), CHANNEL));
-      }
     }
     for (Queue queue : Queue.values()) {
       initDrops(queue);
@@ -343,7 +343,7 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
       }
       case GossipEvent.MemberForgotten member -> members.remove(member.peer());
       case GossipEvent.DuplicateIdentity ignored -> duplicateIdentities.inc();
-      case GossipEvent.InvisibleAbroad ignored -> hiddenFromOtherOrgs.set(1);
+      case GossipEvent.HiddenFromOtherOrgs ignored -> hiddenFromOtherOrgs.set(1);
       case GossipEvent.IdentityLearned ignored -> identities.inc();
       case GossipEvent.IdentityPurged purged -> {
         identities.dec();
@@ -360,10 +360,25 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
           set(ledgerHeight, height.channel(), unsigned(height.height()));
       case GossipEvent.BlocksWaiting waiting ->
           set(waitingBlocks, waiting.channel(), waiting.count());
-      case GossipEvent.LeaderChanged changed -> {
-        warnIfWrapped();
-        set(leader, changed.channel(), changed.leader() ? 1 : 0);
+      case GossipEvent.LeaderChanged changed ->
+          set(leader, changed.channel(), changed.leader() ? 1 : 0);
+      case GossipEvent.StandingIn changed ->
+          set(standingIn, changed.channel(), changed.standingIn() ? 1 : 0);
+      case GossipEvent.WatchingOrderer changed ->
+          set(watchingOrderer, changed.channel(), changed.watching() ? 1 : 0);
+      case GossipEvent.Fetching fetching -> {
+        set(ordererConnected, fetching.channel(), fetching.orderer().isNone() ? 0 : 1);
+        set(ordererLastBlock, fetching.channel(), epochSeconds(fetching.lastBlock()));
       }
+      case GossipEvent.OrdererFailed failed ->
+          ifConfigured(
+              failed.channel(),
+              channel -> ordererFailures.labelValues(channel, failed.cause().name()).inc());
+      case GossipEvent.Backfilling backfill ->
+          set(backfillRemaining, backfill.channel(), unsigned(backfill.remaining()));
+      case GossipEvent.BlockUnreadable block -> add(unreadableBlocks, block.channel(), 1);
+      case GossipEvent.PrivateDataCryptoFailed failed ->
+          set(privateDataCryptoFailure, failed.channel(), epochSeconds(failed.time()));
       case GossipEvent.BlockCommitted committed ->
           observe(commitDuration, committed.channel(), committed.elapsed());
       case GossipEvent.BlockDelivered delivered ->
@@ -385,54 +400,17 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
               requireNonNull(privateDataDurations.get(handled.step())),
               handled.channel(),
               handled.elapsed());
+      case GossipEvent.SeedReached ignored -> {}
+      case GossipEvent.SeedRemoved ignored -> {}
+      case GossipEvent.MemberUpdated ignored -> {}
       case GossipEvent.ChannelConfigRefused ignored -> {}
       case GossipEvent.ChannelPeerOnline ignored -> {}
       case GossipEvent.ChannelPeerOffline ignored -> {}
     }
   }
 
-  @Override
-  public void fetching(ChannelId id, Endpoint orderer, Instant lastBlock) {
-    ifConfigured(
-        id,
-        channel -> {
-          ordererConnected.labelValues(channel).set(orderer.isNone() ? 0 : 1);
-          ordererLastBlock.labelValues(channel).set((double) lastBlock.getEpochSecond());
-        });
-  }
-
-  @Override
-  public void ordererFailed(ChannelId id, Endpoint orderer, DeliveryEnd cause) {
-    ifConfigured(id, channel -> ordererFailures.labelValues(channel, cause.name()).inc());
-  }
-
-  @Override
-  public void backfilling(ChannelId id, long remaining) {
-    set(backfillRemaining, id, unsigned(remaining));
-  }
-
-  @InternalApi
-  @Override
-  public void measured(Metric metric, ChannelId id, long value) {
-    mayBeWrapped.set(false);
-    if (metric.isCounter()) {
-      add(requireNonNull(counters.get(metric)), id, unsigned(value));
-    } else {
-      set(requireNonNull(gauges.get(metric)), id, unsigned(value));
-    }
-  }
-
-  /**
-   * A node reports a {@link Metric} before it joins an election. An application's wrapper forwards
-   * the events of the election, but cannot forward that report.
-   */
-  private void warnIfWrapped() {
-    if (mayBeWrapped.getAndSet(false)) {
-      LOG.warn(
-          "the metrics {} stay at 0 because PrometheusGossipMetrics is wrapped; register it next to"
-              + " your own listener instead, for example with GossipMetrics.all",
-          Stream.of(Metric.values()).map(Metric::seriesName).collect(Collectors.joining(", ")));
-    }
+  private static double epochSeconds(Instant time) {
+    return (double) time.getEpochSecond();
   }
 
   /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
@@ -466,8 +444,10 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
           waitingBlocks.initLabelValues(channel);
           backfillRemaining.initLabelValues(channel);
           leader.initLabelValues(channel);
-          gauges.values().forEach(gauge -> gauge.initLabelValues(channel));
-          counters.values().forEach(counter -> counter.initLabelValues(channel));
+          standingIn.initLabelValues(channel);
+          watchingOrderer.initLabelValues(channel);
+          privateDataCryptoFailure.initLabelValues(channel);
+          unreadableBlocks.initLabelValues(channel);
           commitDuration.initLabelValues(channel);
           blockCopiesPushed.initLabelValues(channel);
           blocksSkipped.initLabelValues(channel);

@@ -4,7 +4,7 @@ package dev.hearsay.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;

@@ -3,7 +3,9 @@
 package dev.hearsay.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.AliveCause;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
@@ -20,18 +22,18 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.testkit.contracts.GossipEvents;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PrometheusGossipMetricsTest extends GossipMetricsContract {
@@ -73,18 +75,29 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
     assertThat(value("gossip_comm_received_bytes_total{lane=\"CONTROL\"}")).isEqualTo(30);
   }
 
+  static List<Arguments> gauges() {
+    return List.of(
+        arguments(
+            "gossip_leader_election_standing_in", new GossipEvent.StandingIn(CHANNEL, true), 1),
+        arguments("gossip_orderer_watching", new GossipEvent.WatchingOrderer(CHANNEL, true), 1),
+        arguments(
+            "gossip_private_data_crypto_failure_timestamp_seconds",
+            new GossipEvent.PrivateDataCryptoFailed(CHANNEL, Instant.ofEpochSecond(3)),
+            3));
+  }
+
   @ParameterizedTest
-  @EnumSource(names = "UNREADABLE_BLOCKS", mode = EnumSource.Mode.EXCLUDE)
-  void gaugeStartsAtZeroAndFollowsItsReports(Metric metric) {
-    String series = metric.seriesName() + "{channel=\"mychannel\"}";
+  @MethodSource("gauges")
+  void gaugeStartsAtZeroAndFollowsItsEvents(String name, GossipEvent event, int expected) {
+    String series = name + "{channel=\"mychannel\"}";
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 0));
     assertThat(value(series)).isZero();
 
-    metric.report(metrics, CHANNEL, 2);
-    metric.report(metrics, CHANNEL, 3);
+    metrics.on(event);
+    metrics.on(event);
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
 
-    assertThat(value(series)).isEqualTo(3);
+    assertThat(value(series)).isEqualTo(expected);
   }
 
   @Test
@@ -93,8 +106,8 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 0));
     assertThat(value(series)).isZero();
 
-    Metric.UNREADABLE_BLOCKS.report(metrics, CHANNEL, 1);
-    Metric.UNREADABLE_BLOCKS.report(metrics, CHANNEL, 1);
+    metrics.on(new GossipEvent.BlockUnreadable(CHANNEL, 7));
+    metrics.on(new GossipEvent.BlockUnreadable(CHANNEL, 7));
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
 
     assertThat(value(series)).isEqualTo(2);
@@ -178,6 +191,7 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
   @Test
   void inputFromTheNetworkCreatesNoSeries() {
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
+    metrics.on(new GossipEvent.Fetching(CHANNEL, Endpoint.NONE, Instant.EPOCH));
     long before = Scrape.of(metrics).series();
 
     metrics.on(new GossipEvent.ChannelPeers(ChannelId.of("elsewhere"), 7));
@@ -244,18 +258,21 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
   @Test
   void orderersOfAChannelAreObserved() {
     long before = Scrape.of(metrics).series();
-    metrics.fetching(CHANNEL, Endpoint.of("orderer", 7050), Instant.ofEpochSecond(40));
+    metrics.on(
+        new GossipEvent.Fetching(CHANNEL, Endpoint.of("orderer", 7050), Instant.ofEpochSecond(40)));
     assertThat(Scrape.of(metrics).series()).isEqualTo(before);
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
-    metrics.fetching(CHANNEL, Endpoint.of("orderer", 7050), Instant.ofEpochSecond(50));
-    metrics.ordererFailed(CHANNEL, Endpoint.of("orderer", 7050), DeliveryEnd.LAGGING);
+    metrics.on(
+        new GossipEvent.Fetching(CHANNEL, Endpoint.of("orderer", 7050), Instant.ofEpochSecond(50)));
+    metrics.on(
+        new GossipEvent.OrdererFailed(CHANNEL, Endpoint.of("orderer", 7050), DeliveryEnd.LAGGING));
 
     assertThat(value("gossip_orderer_connected{channel=\"mychannel\"}")).isEqualTo(1);
     assertThat(value("gossip_orderer_last_block_seconds{channel=\"mychannel\"}")).isEqualTo(50);
     assertThat(value("gossip_orderer_failures_total{cause=\"LAGGING\",channel=\"mychannel\"}"))
         .isEqualTo(1);
 
-    metrics.fetching(CHANNEL, Endpoint.NONE, Instant.ofEpochSecond(50));
+    metrics.on(new GossipEvent.Fetching(CHANNEL, Endpoint.NONE, Instant.ofEpochSecond(50)));
     assertThat(value("gossip_orderer_connected{channel=\"mychannel\"}")).isZero();
   }
 

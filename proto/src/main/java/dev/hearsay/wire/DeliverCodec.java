@@ -68,14 +68,8 @@ public final class DeliverCodec {
    */
   public record Sender(PeerIdentity identity, Bytes tlsHash, UnaryOperator<Bytes> sign) {}
 
-  /**
-   * Encodes and signs a request that ends with a given block. Orderers reject requests that are
-   * more than 15 minutes old.
-   *
-   * @param last the number of the last block, unsigned
-   */
-  public static Bytes encode(
-      DeliverRequest request, long last, Sender sender, Instant now, Bytes nonce) {
+  /** Encodes and signs a request. Orderers reject requests that are more than 15 minutes old. */
+  public static Bytes encode(DeliverRequest request, Sender sender, Instant now, Bytes nonce) {
     ChannelHeader channel =
         ChannelHeader.newBuilder()
             .setType(DELIVER_SEEK_INFO)
@@ -85,16 +79,18 @@ public final class DeliverCodec {
             .build();
     ByteString signer = SignedEnvelopes.signatureHeader(sender.identity(), nonce);
     return ZeroCopy.toBytes(
-        SignedEnvelopes.create(channel, signer, seekInfo(request, last), sender.sign())
-            .toByteString());
+        SignedEnvelopes.create(channel, signer, seekInfo(request), sender.sign()).toByteString());
   }
 
-  private static ByteString seekInfo(DeliverRequest request, long last) {
+  private static ByteString seekInfo(DeliverRequest request) {
     ByteString newest = field(NEWEST, ByteString.EMPTY);
     ByteString range =
-        request.asksForNewest()
-            ? field(START, newest).concat(field(STOP, newest))
-            : field(START, position(request.first())).concat(field(STOP, position(last)));
+        switch (request) {
+          case DeliverRequest.NewestHeader ignored ->
+              field(START, newest).concat(field(STOP, newest));
+          case DeliverRequest.Range blocks ->
+              field(START, position(blocks.first())).concat(field(STOP, position(blocks.last())));
+        };
     return request.content() == Content.HEADERS
         ? range.concat(varint(CONTENT_TYPE, HEADER_WITH_SIG))
         : range;

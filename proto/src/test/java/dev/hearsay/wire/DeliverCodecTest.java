@@ -137,12 +137,11 @@ class DeliverCodecTest {
 
   private static Envelope request(long first, Content content)
       throws InvalidProtocolBufferException {
-    DeliverRequest request = new DeliverRequest(ChannelId.of("mychannel"), first, content);
+    DeliverRequest request = DeliverRequest.from(ChannelId.of("mychannel"), first, content);
     DeliverCodec.Sender sender =
         new DeliverCodec.Sender(
             SELF, TLS_HASH, payload -> Bytes.wrap(signed(payload).toByteArray()));
-    return Envelope.parseFrom(
-        DeliverCodec.encode(request, BlockNumbers.HIGHEST, sender, NOW, NONCE).toArray());
+    return Envelope.parseFrom(DeliverCodec.encode(request, sender, NOW, NONCE).toArray());
   }
 
   private static ByteString signed(Bytes payload) {

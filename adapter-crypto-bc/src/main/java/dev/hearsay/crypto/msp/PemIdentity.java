@@ -8,7 +8,7 @@ import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningKey;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.tls.ChainExpiry;

@@ -45,7 +45,7 @@ final class DomainPackagesTest {
     allow("compression", "id", "message", "port", "time");
     allow("trust", "event", "id", "message", "msgstore", "port", "time");
     allow("configupdate", "config", "id", "policy", "port");
-    allow("delivery", "config", "id", "port", "time");
+    allow("delivery", "config", "event", "id", "port", "time");
     allow("election", "delivery", "id", "message", "port", "time");
     // the protocol
     allow("handshake", "id", "message", "port", "trust", "time");

@@ -157,7 +157,9 @@ final class HexagonTest {
   @ArchTest
   static final ArchRule MODULES_LOOK_NOTHING_UP =
       noClasses()
-          .that(in("bootstrap.gossip..").and(not(named("bootstrap.gossip.WiringCheck"))))
+          .that(in("bootstrap.gossip.."))
+          // Exception: two checks read the bindings, but take no instance from them.
+          .and(not(named("bootstrap.gossip.(WiringCheck|ReplacedAdapters)")))
           .should()
           .dependOnClassesThat(belongToAnyOf(Injector.class))
           .because("a class should state its dependencies, so that Guice can check them");

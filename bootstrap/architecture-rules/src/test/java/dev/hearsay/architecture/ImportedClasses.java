@@ -1,11 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.architecture;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.regex.Pattern;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The classes that tests check. ArchUnit imports the production classes only once, as long as all
@@ -19,6 +27,17 @@ public final class ImportedClasses {
   static final JavaClasses FIXTURES = new ClassFileImporter().importPackages("fixture.hearsay");
 
   private ImportedClasses() {}
+
+  /** Returns the methods of a class with their instructions, which ArchUnit does not import. */
+  static List<MethodNode> methodsOf(JavaClass type) {
+    try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+      ClassNode node = new ClassNode();
+      new ClassReader(in).accept(node, ClassReader.SKIP_DEBUG);
+      return node.methods;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /**
    * Leaves out the classes that protoc generates, and test classes, including those in the test

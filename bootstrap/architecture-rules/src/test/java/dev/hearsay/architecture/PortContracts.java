@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Which ports have a contract test, and how many modules extend it. Ports are the top-level
@@ -39,7 +38,7 @@ public final class PortContracts {
         .filter(type -> type.getPackageName().equals(root + ".domain.port"))
         .filter(JavaClass::isInterface)
         .filter(JavaClass::isTopLevelClass)
-        .filter(type -> !isRole(type) && !onlyRedeclaresMethods(type))
+        .filter(type -> !isRole(type) && !onlyCombinesPorts(type))
         .map(JavaClass::getSimpleName)
         .filter(name -> !name.equals("package-info") && !NOT_DRIVEN.contains(name))
         .sorted()
@@ -55,17 +54,11 @@ public final class PortContracts {
     return classes.contain(root + ".testkit.contracts." + port + "Contract");
   }
 
-  /** Such an interface is a stricter form of the port that it extends, and shares its contract. */
-  private static boolean onlyRedeclaresMethods(JavaClass type) {
-    return type.getRawInterfaces().stream()
-        .filter(port -> port.getPackageName().equals(type.getPackageName()))
-        .anyMatch(port -> methodsOf(port).equals(methodsOf(type)));
-  }
-
-  private static Set<String> methodsOf(JavaClass type) {
-    return type.getAllMethods().stream()
-        .map(method -> method.getName() + method.getDescriptor())
-        .collect(Collectors.toSet());
+  /** Such an interface only combines ports, and shares their contracts. */
+  private boolean onlyCombinesPorts(JavaClass type) {
+    return !hasContract(type.getSimpleName())
+        && !type.getRawInterfaces().isEmpty()
+        && type.getMethods().stream().allMatch(method -> method.reflect().isDefault());
   }
 
   private boolean isRole(JavaClass type) {
@@ -82,7 +75,7 @@ public final class PortContracts {
     return ports().stream().filter(port -> adaptersOf(port) < 2).toList();
   }
 
-  /** The test of a contract itself plants bugs in an adapter, and is not another adapter. */
+  /** A test that plants bugs in an adapter, or wraps it, is not the test of another adapter. */
   private long adaptersOf(String port) {
     String contracts = IN_TRANSPORT_CONTRACT.contains(port) ? "(Transport|" + port + ")" : port;
     Pattern extension = Pattern.compile("\\bextends\\s+" + contracts + "Contract\\b");
@@ -90,6 +83,7 @@ public final class PortContracts {
         .filter(file -> sources.text(file).contains("Contract")) // much faster than the pattern
         .filter(file -> extension.matcher(sources.text(file)).find())
         .filter(file -> !file.endsWith(port + "ContractTest.java"))
+        .filter(file -> !file.getFileName().toString().startsWith("Wrapped"))
         .map(PortContracts::moduleOf)
         .filter(module -> !module.endsWith("contracts"))
         .distinct()

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,19 @@ class PortContractsTest {
   @ArchTest
   void everyPortHasAContract(JavaClasses classes) {
     assertThat(program(classes).withoutContract()).isEmpty();
+  }
+
+  @ArchTest
+  void everyContractAlsoRunsAgainstAGeneratedWrapper(JavaClasses classes) {
+    String tests =
+        SOURCES.files().stream()
+            .filter(file -> file.getFileName().toString().matches("Wrapped\\w*AdaptersTest.java"))
+            .map(SOURCES::text)
+            .collect(Collectors.joining());
+
+    assertThat(program(classes).ports())
+        .filteredOn(port -> !tests.contains("AbstractOnly.wrap(" + port + ".class"))
+        .isEmpty();
   }
 
   @ArchTest

@@ -4,16 +4,10 @@ package dev.hearsay.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -37,26 +31,11 @@ record SynchronizedBlocks(int scanned, List<String> findings) {
   }
 
   private static void scan(JavaClass candidate, List<String> findings) {
-    ClassNode type = new ClassNode();
-    new ClassReader(bytes(candidate)).accept(type, ClassReader.SKIP_DEBUG);
-    for (MethodNode method : type.methods) {
+    for (MethodNode method : ImportedClasses.methodsOf(candidate)) {
       if (Stream.of(method.instructions.toArray())
           .anyMatch(instruction -> instruction.getOpcode() == Opcodes.MONITORENTER)) {
         findings.add(candidate.getName() + "." + method.name);
       }
-    }
-  }
-
-  private static byte[] bytes(JavaClass candidate) {
-    URI uri =
-        candidate
-            .getSource()
-            .orElseThrow(() -> new IllegalStateException("no class file of " + candidate))
-            .getUri();
-    try (InputStream in = uri.toURL().openStream()) {
-      return in.readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.application.node.TrustSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.channel.AnnouncementSettings;
 import dev.hearsay.domain.channel.ChannelSettings;
@@ -45,7 +46,16 @@ final class GossipSection {
         TrustSettings.withPull(
             CertStoreSettings.withPull(pull(PullSettings.defaults(), pullInterval().dividedBy(8)))),
         channels(),
-        service());
+        service(),
+        features());
+  }
+
+  private FeatureSettings features() {
+    return FeatureSettings.defaults()
+        .with(settings -> {
+          settings.compresses = values.isOn(PeerKeys.COMPRESSION);
+          settings.startsListed = values.get(PeerKeys.LIST_IN_SERVICE_DISCOVERY);
+        });
   }
 
   private DiscoverySettings discovery() {

@@ -9,7 +9,6 @@ import static java.time.Duration.ofSeconds;
 
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -260,15 +259,6 @@ final class PeerKeys {
   /** Returns all keys in declaration order. */
   static List<Key<?>> all() {
     return List.copyOf(ALL);
-  }
-
-  /** Reads the keys that correspond to internal settings. */
-  static InternalSettings internalSettings(ConfigValues values) {
-    return InternalSettings.defaults()
-        .with(settings -> {
-          settings.compresses = values.isOn(COMPRESSION);
-          settings.startsListed = values.get(LIST_IN_SERVICE_DISCOVERY);
-        });
   }
 
   // ---- Helpers for declaring keys ----

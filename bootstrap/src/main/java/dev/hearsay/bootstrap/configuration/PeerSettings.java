@@ -7,7 +7,6 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.peer.NodeEndpoints;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param listen the address on which the node listens for peers
  * @param endpoints the endpoints of the node and its bootstrap peers
  * @param node the protocol's timing settings and limits
- * @param internal the protocol settings that are not part of the public API
  * @param transport the settings for connections to other peers
  * @param delivery the settings for whether and how the node fetches blocks from orderers
  * @param ordererTransport the settings for connections to orderers
@@ -49,7 +47,6 @@ public record PeerSettings(
     ListenAddress listen,
     NodeEndpoints endpoints,
     NodeSettings node,
-    InternalSettings internal,
     GrpcSettings transport,
     DeliveryClientSettings delivery,
     GrpcOrdererSettings ordererTransport,

@@ -67,7 +67,6 @@ public final class PeerSettingsReader {
         listen,
         endpoints(values, addresses),
         new GossipSection(values).read(),
-        PeerKeys.internalSettings(values),
         transport,
         new DeliverySection(values).read(),
         new DeliverySection(values).transport(transport.security()),

@@ -3,6 +3,7 @@ package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
@@ -11,9 +12,11 @@ import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.bootstrap.wiring.LogModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 import dev.hearsay.testkit.lab.network.NodeWiring;
 import java.nio.file.Path;
@@ -57,15 +60,20 @@ public final class LocalWiring implements NodeWiring {
   public NodeStartup wire(
       NodeSlot slot,
       NodeSettings settings,
+      StrategyProvider strategy,
       StartupPlan plan,
       @Nullable Path blockLog,
-      List<GossipMetrics> listeners) {
+      List<GossipMetrics> listeners,
+      CommitListener commits) {
     List<Module> adapters =
         List.of(
             cryptoOf(slot),
             links.moduleFor(slot),
             blockLog == null ? LedgerModule.none() : LedgerModule.inFile(blockLog, slot.name()),
-            new ListenerModule(listeners));
+            binder -> binder.bind(StrategyProvider.class).toInstance(strategy),
+            // Demos and benchmarks print their own results.
+            LogModule.none(),
+            new ListenerModule(listeners, List.of(commits)));
     NodePlan node = new NodePlan(settings, slot.internalEndpoint(), slot.externalEndpoint());
     return Assembly.injector(new HearsayModule(node, plan, runtime, adapters))
         .getInstance(NodeStartup.class);

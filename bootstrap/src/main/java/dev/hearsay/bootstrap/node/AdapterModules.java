@@ -7,7 +7,7 @@ import com.google.inject.Provider;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.recording.Recorder;
@@ -79,7 +79,6 @@ final class AdapterModules {
   private final @Nullable TransportProvider transportPlugin;
 
   private final Chosen<Function<Closer, Module>> crypto;
-  private final StrategyProvider strategies;
 
   /** The modules that do not depend on a node's keys. */
   private final List<Module> shared;
@@ -110,8 +109,10 @@ final class AdapterModules {
     this.transportPlugin = findTransportPlugin(names.transport()).orElse(null);
     this.crypto = findCrypto(names.crypto());
     Chosen<TransientStore> store = findTransientStore(names.transientStore());
-    this.strategies = BlockStrategies.find("hearsay.dissemination", names.dissemination());
+    StrategyProvider strategies =
+        BlockStrategies.find("hearsay.dissemination", names.dissemination());
     this.shared = new ArrayList<>(listeners);
+    shared.add(binder -> binder.bind(StrategyProvider.class).toInstance(strategies));
     this.metrics =
         Suppliers.memoize(
             () -> names.metrics().stream().map(name -> openMetrics(name, closer)).toList());
@@ -216,7 +217,7 @@ final class AdapterModules {
         configured.limits().withReceive(largestMessage()));
   }
 
-  // ---- Dissemination and recording
+  // ---- Recording
 
   /**
    * Returns a node factory. If a recording was requested, the factory records the node. A recording
@@ -227,20 +228,20 @@ final class AdapterModules {
    * @throws SetupException if the first recording already exists or cannot be written
    */
   NodeMaker nodeMaker(Closer closer, boolean isFirst) {
-    NodeMaker unrecorded = BuiltInMaker.of(node -> strategies, settings.internal());
+
     Path recording = options.recording();
     if (recording == null) {
-      return unrecorded;
+      return GossipNode::new;
     }
     try {
       Path file = isFirst ? recording : NumberedFile.unused(recording, ".", 2);
-      return closer.register(Recorder.to(file, strategies, settings.internal()));
+      return closer.register(Recorder.to(file));
     } catch (UncheckedIOException e) {
       if (isFirst) {
         throw new SetupException("--record: " + e.getMessage(), e);
       }
       LOG.error("--record: {}; the node continues without a recording", e.getMessage());
-      return unrecorded;
+      return GossipNode::new;
     }
   }
 

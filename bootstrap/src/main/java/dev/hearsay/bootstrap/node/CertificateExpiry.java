@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.cli.node.LocalCertificate;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -92,7 +92,7 @@ final class NodeMonitor implements AutoCloseable {
             .with(binder -> binder.bind(PrometheusGossipMetrics.class).toInstance(metrics)),
         // This initializes logging, which must not happen on two threads concurrently.
         new LogModule("hearsay.node"),
-        new ListenerModule(options.tails()),
+        new ListenerModule(options.tails(), options.tails()),
         new ListenerModule(List.of(observer, signing, stallDetector, readiness)));
   }
 

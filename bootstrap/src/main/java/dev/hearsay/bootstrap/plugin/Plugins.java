@@ -130,7 +130,7 @@ public final class Plugins {
       }
     } catch (ServiceConfigurationError | LinkageError broken) {
       Throwable reason = broken.getCause() == null ? broken : broken.getCause();
-      String advice = OmittedModules.adviceFor(broken).orElse("fix or remove its JAR");
+      String advice = adviceFor(broken).orElse("fix or remove its JAR");
       throw new SetupException(
           "a plugin cannot be loaded: %s (%s); %s".formatted(broken.getMessage(), reason, advice),
           broken);
@@ -197,10 +197,12 @@ public final class Plugins {
     // Many libraries use the context class loader to find their own plugins.
     thread.setContextClassLoader(provider.getClass().getClassLoader());
     try {
-      return creation.get();
+      T created = creation.get();
+      OutdatedPlugins.requireComplete(provider, created);
+      return created;
     } catch (RuntimeException | LinkageError | ServiceConfigurationError failure) {
       // Libraries often wrap a missing class in an exception of their own.
-      Optional<String> advice = OmittedModules.adviceFor(failure);
+      Optional<String> advice = adviceFor(failure);
       if (advice.isPresent() || failure instanceof LinkageError) {
         String fix = advice.orElse("put the JARs that it depends on next to its own JAR");
         throw new SetupException(
@@ -214,5 +216,9 @@ public final class Plugins {
     } finally {
       thread.setContextClassLoader(former);
     }
+  }
+
+  private static Optional<String> adviceFor(Throwable failure) {
+    return OmittedModules.adviceFor(failure).or(() -> OutdatedPlugins.adviceFor(failure));
   }
 }

@@ -11,8 +11,6 @@ import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.LedgerStore;
-import dev.hearsay.application.node.BuiltInMaker;
-import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.AdvertisedEndpoints;
@@ -32,7 +30,6 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -111,7 +108,6 @@ public final class HearsayModule extends AbstractModule {
   NodeStartup startup(
       NodePorts ports,
       SelfDescription self,
-      Compressor compressor,
       LoopPorts loop,
       WiringCheck check,
       CommitPorts commit,
@@ -121,9 +117,8 @@ public final class HearsayModule extends AbstractModule {
     return new NodeStartup(
         startup,
         maker -> {
-          check.report(ports, compressor, loop);
-          NodeMaker nodes = BuiltInMaker.withCompressor(maker, compressor);
-          return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loop);
+          check.report(ports, loop);
+          return RunningNode.launch(plan.settings(), self, ports, runtime, maker, loop);
         },
         commit,
         node -> Assembly.provide(orderers.orElseThrow(HearsayModule::noOrdererClient)),
@@ -141,7 +136,7 @@ public final class HearsayModule extends AbstractModule {
   }
 
   private static CommitListener listenerOf(PrivateDataHandler handler) {
-    return new CommitListener() {
+    return new CommitListener.Ignoring() {
       @Override
       public void startsAfter(ChannelId channel, long joinBlock) {
         handler.skippedTo(channel, joinBlock + 1);

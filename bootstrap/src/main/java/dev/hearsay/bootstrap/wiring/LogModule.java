@@ -3,26 +3,31 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Singleton;
-import com.google.inject.multibindings.ProvidesIntoSet;
-import dev.hearsay.application.log.EventLog;
-import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
-/** Logs a node's events. */
+/** Selects the logger of a node's events, which is named after the node by default. */
 public final class LogModule extends AbstractModule {
   private final Logger logger;
 
   /** Creates a module that logs to the logger with the given name. */
   public LogModule(String name) {
-    this.logger = LoggerFactory.getLogger(name);
+    this(LoggerFactory.getLogger(name));
   }
 
-  @ProvidesIntoSet
-  @Singleton
-  GossipMetrics log(MessageCryptoService crypto) {
-    return new EventLog(logger, System::nanoTime, crypto::nameOf);
+  private LogModule(Logger logger) {
+    this.logger = logger;
+  }
+
+  /** Returns a module that turns off the log of events. */
+  public static LogModule none() {
+    return new LogModule(NOPLogger.NOP_LOGGER);
+  }
+
+  @Override
+  protected void configure() {
+    NodePortsModule.logger(binder()).setBinding().toInstance(logger);
   }
 }

@@ -8,7 +8,7 @@ import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
@@ -27,7 +27,7 @@ class PeerSettingsReaderTest extends ConfigFixture {
     PeerSettings settings = config.read("peer: {}");
 
     assertThat(settings.msp().id()).isEqualTo("SampleOrg");
-    assertThat(settings.internal()).isEqualTo(InternalSettings.defaults());
+    assertThat(settings.node().features()).isEqualTo(FeatureSettings.defaults());
     assertThat(settings.listen()).isEqualTo(new ListenAddress("0.0.0.0", 7051));
     assertThat(settings.endpoints().bootstrap()).isEmpty();
     assertThat(settings.endpoints().external()).isEqualTo(Endpoint.NONE);
@@ -44,10 +44,10 @@ class PeerSettingsReaderTest extends ConfigFixture {
 
   @Test
   void readsInternalSettings() {
-    assertThat(config.read("hearsay: {compression: off}").internal())
-        .isEqualTo(InternalSettings.defaults().with(settings -> settings.compresses = false));
-    assertThat(config.read("hearsay: {listInServiceDiscovery: false}").internal())
-        .isEqualTo(InternalSettings.defaults().with(settings -> settings.startsListed = false));
+    assertThat(config.read("hearsay: {compression: off}").node().features())
+        .isEqualTo(FeatureSettings.defaults().with(settings -> settings.compresses = false));
+    assertThat(config.read("hearsay: {listInServiceDiscovery: false}").node().features())
+        .isEqualTo(FeatureSettings.defaults().with(settings -> settings.startsListed = false));
   }
 
   @Test

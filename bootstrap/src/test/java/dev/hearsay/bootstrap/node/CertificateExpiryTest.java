@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.LocalCertificate.Use;
-import dev.hearsay.domain.port.SigningService.CertificateDates;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.fixtures.LogCapture;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -303,4 +303,36 @@ class PluginsTest {
         "first cannot be used: no port", () -> Plugins.create(find(plugins, "first"), node()));
     assertFails("com/example/Gone", () -> Plugins.create(find(plugins, "second"), node()));
   }
+
+  @Test
+  void adapterThatLacksAnAbstractMethodIsRefusedBeforeItsFirstUse() throws IOException {
+    String provider =
+        """
+        package com.example;
+        public final class Old implements dev.hearsay.domain.provider.MetricsProvider {
+          public String name() { return "old"; }
+          public dev.hearsay.domain.port.GossipMetrics create(
+              dev.hearsay.domain.provider.ConfiguredNode node) {
+            return new dev.hearsay.domain.port.GossipMetrics() {};
+          }
+        }
+        """;
+    String olderPort = "package dev.hearsay.domain.port; public interface GossipMetrics {}";
+    new PluginJar(temporary.resolve("build"))
+        .with("com.example.Old", provider)
+        .with("dev.hearsay.domain.port.GossipMetrics", olderPort)
+        .providing(MetricsProvider.class, "com.example.Old")
+        .build(temporary.resolve("plugins/old.jar"));
+    MetricsProvider old = find(plugins(""), "old");
+
+    assertFails("old does not implement GossipMetrics.on", () -> Plugins.create(old, node()));
+    assertFails("CHANGELOG.md", () -> Plugins.create(old, node()));
+  }
+
+  @Test
+  void adapterThatNeedsARemovedTypePointsToTheChangelog() throws IOException {
+    jar("plugins/old.jar", "Old", "old", "throw new NoClassDefFoundError(\"dev/hearsay/Gone\");");
+
+    assertFails("CHANGELOG.md", () -> Plugins.create(find(plugins(""), "old"), node()));
+  }
 }

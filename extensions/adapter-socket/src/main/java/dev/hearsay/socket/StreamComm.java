@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A receiver grants credit for the messages that its node has requested, plus a buffer of 256
  * KiB, and disconnects a sender that exceeds the credit.
  */
-public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
+public final class StreamComm implements Comm, TlsTrust {
 
   private final StreamTransport transport;
   private final String host;
@@ -97,13 +97,7 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
   }
 
   private void onAcceptFailed(String detail) {
-    events.report(node -> {
-      if (node instanceof CommListener.AcceptFailures failures) {
-        failures.acceptFailed(detail);
-      } else {
-        node.refused(Rejection.OVERLOADED, "any host", detail);
-      }
-    });
+    events.report(node -> node.acceptFailed(detail));
   }
 
   private void onRejected(Rejection reason, String remoteHost, String detail) {
@@ -161,7 +155,11 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
 
   @InternalApi
   @Override
-  public List<String> addressesOf(Endpoint name) {
+  public Optional<Resolver> resolver() {
+    return Optional.of(this::addressesOf);
+  }
+
+  private List<String> addressesOf(Endpoint name) {
     return TcpTransport.LOOKUPS.addressesOf(name.host());
   }
 

@@ -9,9 +9,4 @@ class TcpTransportTest extends TransportContract {
   protected TransportProvider provider() {
     return new TcpTransport();
   }
-
-  @Override
-  protected boolean reportsProgress() {
-    return true;
-  }
 }

@@ -146,14 +146,17 @@ public final class EventLog implements InlineListener {
               "closed link %s to %s: %s"
                   .formatted(e.link(), named(e.peer()), printable(e.cause())));
       case GossipEvent.SeedUnavailable e -> seedUnavailable(e);
+      case GossipEvent.SeedReached e -> seedReached(e.endpoint(), e.kind(), e.peer());
+      case GossipEvent.SeedRemoved e -> seedRemoved(e.endpoint(), e.kind());
       case GossipEvent.MemberAlive e -> alive(e);
+      case GossipEvent.MemberUpdated e -> {}
       case GossipEvent.MemberDead e -> dead(e);
       case GossipEvent.MemberForgotten e -> {
         absences.forgot(e.peer());
         log(DEBUG, "forgot member %s: %s".formatted(named(e.peer()), EnumText.of(e.cause())));
       }
       case GossipEvent.DuplicateIdentity e -> duplicate(e);
-      case GossipEvent.InvisibleAbroad e ->
+      case GossipEvent.HiddenFromOtherOrgs e ->
           log(INFO, "no external endpoint is set: other organizations cannot see this node");
       case GossipEvent.IdentityLearned e -> {
         names.learn(e.peer());
@@ -197,12 +200,7 @@ public final class EventLog implements InlineListener {
               ERROR,
               "closed a subscription: too many unread blocks for longer than %s s"
                   .formatted(e.patience().toSeconds()));
-      case GossipEvent.BlockDelivered e ->
-          log(
-              DEBUG,
-              "channel %s: block %s %s"
-                  .formatted(
-                      e.channel(), Long.toUnsignedString(e.number()), EnumText.of(e.route())));
+      case GossipEvent.BlockDelivered e -> delivered(e);
       case GossipEvent.ChannelPeers e -> {}
       case GossipEvent.LedgerHeight e -> {}
       case GossipEvent.BlockPushed e -> {}
@@ -210,6 +208,14 @@ public final class EventLog implements InlineListener {
       case GossipEvent.BlockCommitted e -> {}
       case GossipEvent.BlocksWaiting e -> waiting(e);
       case GossipEvent.PrivateDataHandled e -> {}
+      // The components that report these events log what an operator needs to know about them.
+      case GossipEvent.BlockUnreadable e -> {}
+      case GossipEvent.StandingIn e -> {}
+      case GossipEvent.WatchingOrderer e -> {}
+      case GossipEvent.Fetching e -> {}
+      case GossipEvent.OrdererFailed e -> {}
+      case GossipEvent.Backfilling e -> {}
+      case GossipEvent.PrivateDataCryptoFailed e -> {}
       case GossipEvent.LeaderChanged e ->
           log(
               INFO,
@@ -256,6 +262,15 @@ public final class EventLog implements InlineListener {
           event.channel(),
           "channel %s: %s blocks are waiting for a missing earlier block"
               .formatted(event.channel(), event.count()));
+    }
+  }
+
+  private void delivered(GossipEvent.BlockDelivered event) {
+    if (logger.isDebugEnabled()) {
+      String number = Long.toUnsignedString(event.number());
+      log(
+          DEBUG,
+          "channel %s: block %s %s".formatted(event.channel(), number, EnumText.of(event.route())));
     }
   }
 
@@ -312,23 +327,16 @@ public final class EventLog implements InlineListener {
             .formatted(seed(event.kind(), event.endpoint()), explanation(event.cause())));
   }
 
-  @Override
-  public void seedReached(Endpoint endpoint, SeedKind kind, PkiId peer) {
+  private void seedReached(Endpoint endpoint, SeedKind kind, PkiId peer) {
     if (unavailableSeeds.remove(endpoint)) {
       log(INFO, "%s: reached %s".formatted(seed(kind, endpoint), named(peer)));
     }
   }
 
-  @Override
-  public void seedRemoved(Endpoint endpoint, SeedKind kind) {
+  private void seedRemoved(Endpoint endpoint, SeedKind kind) {
     if (unavailableSeeds.remove(endpoint)) {
       log(INFO, "%s: no longer configured; stopped trying".formatted(seed(kind, endpoint)));
     }
-  }
-
-  @Override
-  public boolean replacesLog() {
-    return true;
   }
 
   private static String seed(SeedKind kind, Endpoint endpoint) {

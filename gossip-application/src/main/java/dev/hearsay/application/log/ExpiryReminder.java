@@ -5,9 +5,9 @@ package dev.hearsay.application.log;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SigningService.CertificateDates;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -70,7 +70,7 @@ public final class ExpiryReminder {
         "certificate of this node (%s)"
             .formatted(crypto.nameOf(self.pkiId()).orElseGet(self.pkiId()::toString));
     String advice = "close the node, and start a new one with a renewed certificate";
-    Optional<CertificateDates> dates = CertificateDates.of(crypto);
+    Optional<CertificateDates> dates = crypto.certificateDates();
     Instant start = dates.map(CertificateDates::validFrom).orElse(Instant.MIN);
     ExpiryReminder own =
         new ExpiryReminder(
@@ -79,7 +79,7 @@ public final class ExpiryReminder {
             "other peers reject this node, and it declares them dead",
             advice);
     return dates
-        .flatMap(CertificateDates::earlierCa)
+        .map(CertificateDates::earlierCa)
         .map(ca -> List.of(own, ofCa(logger, ca, name, advice + " for that CA")))
         .orElse(List.of(own));
   }

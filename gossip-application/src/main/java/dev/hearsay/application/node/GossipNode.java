@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -14,8 +12,6 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.Compressor;
-import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,58 +54,15 @@ public final class GossipNode implements DrivenNode {
       NodePorts ports,
       NodeEnvironment environment,
       Now created) {
-    this(settings, settings.push().strategyProvider(), self, ports, environment, created);
-  }
-
-  /**
-   * Creates a node with a custom block push strategy.
-   *
-   * @param strategies creates the push strategy for blocks, overriding the one in the settings
-   */
-  public GossipNode(
-      NodeSettings settings,
-      StrategyProvider strategies,
-      SelfDescription self,
-      NodePorts ports,
-      NodeEnvironment environment,
-      Now created) {
-    this(
-        settings,
-        InternalSettings.defaults(),
-        strategies,
-        self,
-        ports,
-        environment,
-        new Deflate(),
-        created);
-  }
-
-  /**
-   * Creates a node with internal settings and a compression algorithm. All of its peers must use
-   * the same algorithm.
-   */
-  @InternalApi
-  public GossipNode(
-      NodeSettings settings,
-      InternalSettings internal,
-      StrategyProvider strategies,
-      SelfDescription self,
-      NodePorts ports,
-      NodeEnvironment environment,
-      Compressor compressor,
-      Now created) {
     this.ports = ports;
     this.environment = environment;
     this.now = created;
     this.components =
         new NodeComponents(
             settings,
-            internal,
-            strategies,
             self,
             ports,
             environment,
-            compressor,
             channel -> ledgers.apply(channel),
             created,
             () -> now);

@@ -11,6 +11,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.TlsFailure;
 import java.util.function.Consumer;
 
 /**
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  * threads.
  */
 @InternalApi
-public final class Ingress implements CommListener, CommListener.AcceptFailures {
+public final class Ingress implements CommListener {
 
   private final MessageCodec codec;
   private final Consumer<? super Input> inputs;
@@ -73,6 +74,10 @@ public final class Ingress implements CommListener, CommListener.AcceptFailures 
   public void writable(LinkId link) {
     inputs.accept(new Input.Writable(link));
   }
+
+  /** Does nothing, because the detail of {@link #linkDown} describes the failure for the log. */
+  @Override
+  public void tlsFailed(LinkId link, TlsFailure cause) {}
 
   @Override
   public void linkDown(LinkId link, LinkEnd cause, String detail) {

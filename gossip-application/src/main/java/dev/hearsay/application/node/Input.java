@@ -284,8 +284,8 @@ public sealed interface Input {
      * subscriptions, and of the blocks in all send queues. Initially, only the limits in the
      * settings apply.
      *
-     * <p>This is a command because the limits must also reach a node from an application's {@link
-     * NodeMaker}, which cannot receive internal settings.
+     * <p>This is a command and not a setting, because the limits follow from the heap of the
+     * process that runs the node.
      *
      * @param responseBytes the maximum size of a response to {@link FetchBlocks} after
      *     decompression

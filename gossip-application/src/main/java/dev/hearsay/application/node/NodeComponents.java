@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
@@ -43,6 +42,8 @@ import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.MessageVerifier;
 import dev.hearsay.domain.trust.SigningQueue;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -87,17 +88,17 @@ final class NodeComponents {
 
   NodeComponents(
       NodeSettings settings,
-      InternalSettings internal,
-      StrategyProvider strategies,
       SelfDescription self,
       NodePorts ports,
       NodeEnvironment environment,
-      Compressor compressor,
       Function<ChannelId, BlockReader> ledgers,
       Now created,
       Supplier<Now> now) {
     ownOrg = ownOrg(ports);
-    Setup setup = new Setup(settings, internal, self, ports, environment, created);
+    Setup setup = new Setup(settings, self, ports, environment, created);
+    StrategyProvider strategies =
+        Objects.requireNonNullElseGet(ports.strategy(), settings.push()::strategyProvider);
+    Compressor compressor = ports.compressor();
     AdvisedCrypto crypto = new AdvisedCrypto(ports.crypto(), ports.advisor());
     MessageVerifier verifier = new MessageVerifier(crypto, ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
@@ -148,7 +149,7 @@ final class NodeComponents {
                 blockExtension(setup, compression),
                 events,
                 push.strategy().isPrefixTree()));
-    channels.listInServiceDiscovery(internal.startsListed(), created);
+    channels.listInServiceDiscovery(settings.features().startsListed(), created);
 
     // What the use cases share.
     PublishBackpressure backpressure =
@@ -207,7 +208,6 @@ final class NodeComponents {
   /** The constructor's arguments that most factories need. */
   private record Setup(
       NodeSettings settings,
-      InternalSettings internal,
       SelfDescription self,
       NodePorts ports,
       NodeEnvironment environment,
@@ -263,7 +263,7 @@ final class NodeComponents {
     return new CompressionQueue(
         new BlockCompression(compressor, setup.ports().codec()),
         Offload.mapping(setup.environment().offload(), Input.CompressionDone::new),
-        setup.internal().compresses());
+        setup.settings().features().compresses());
   }
 
   private static Connections connections(
@@ -307,7 +307,7 @@ final class NodeComponents {
         setup.environment().timers(),
         setup.environment().randomness(),
         setup.ports().metrics(),
-        setup.internal());
+        setup.settings().features());
   }
 
   private static Discovery discovery(
@@ -318,9 +318,10 @@ final class NodeComponents {
       SigningQueue signatures,
       NodeEvents events,
       PushGossip push) {
-    Comm.Resolver resolver = Comm.Resolver.of(setup.ports().comm(), setup.ports().tls());
+    Comm.Resolver resolver = setup.ports().comm().resolver().orElse(name -> List.of());
     var offload = setup.environment().offload();
-    boolean splitsBlocks = setup.internal().extendsBlocks() && push.strategy().splitsLargeBlocks();
+    boolean splitsBlocks =
+        setup.settings().features().extendsBlocks() && push.strategy().splitsLargeBlocks();
     return new Discovery(
         new DiscoveryContext(
             setup.self(),
@@ -376,7 +377,7 @@ final class NodeComponents {
   }
 
   private static BlockExtensionFactory blockExtension(Setup setup, CompressionQueue compression) {
-    return setup.internal().extendsBlocks()
+    return setup.settings().features().extendsBlocks()
         ? HearsayBlockExtension.factory(setup.blockChecks(), compression)
         : (host, session) -> BlockExtension.NONE;
   }

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
-import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
 
 /**
- * A factory for nodes: either {@code GossipNode::new} or a factory that wraps each node it creates.
+ * A factory for nodes: either {@code GossipNode::new} or a factory that records each node it
+ * creates.
  */
+@InternalApi
 @FunctionalInterface
 public interface NodeMaker {
 
@@ -19,14 +20,4 @@ public interface NodeMaker {
       NodePorts ports,
       NodeEnvironment environment,
       Now created);
-
-  /**
-   * Returns a factory for nodes that use a custom block push strategy, regardless of the strategy
-   * in their settings.
-   *
-   * @param strategies creates the strategy for each node
-   */
-  static NodeMaker withStrategy(StrategyProvider strategies) {
-    return BuiltInMaker.of(settings -> strategies, InternalSettings.defaults());
-  }
 }

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.channel.ChannelSettings;
 import dev.hearsay.domain.connection.ConnectionSettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.routing.PushSettings;
 
 /**
- * The settings of a node, with one record per component.
+ * The settings of a node, with one record per component. Create instances with {@link #defaults}
+ * and {@code with}, because later releases add components.
  *
  * @param connections the settings for links, send queues and dialing
  * @param discovery the membership settings
@@ -15,6 +17,7 @@ import dev.hearsay.domain.routing.PushSettings;
  * @param trust the settings for identities and signature verification
  * @param channels the settings for channels and their blocks
  * @param service the limits for publishers and subscribers
+ * @param features the optional features, such as compression
  */
 public record NodeSettings(
     ConnectionSettings connections,
@@ -22,7 +25,8 @@ public record NodeSettings(
     PushSettings push,
     TrustSettings trust,
     ChannelSettings channels,
-    ServiceSettings service) {
+    ServiceSettings service,
+    FeatureSettings features) {
 
   /**
    * Returns the defaults. Intervals and timeouts are Fabric's, but blocks are pushed along a prefix
@@ -35,7 +39,8 @@ public record NodeSettings(
         PushSettings.defaults(),
         TrustSettings.defaults(),
         ChannelSettings.defaults(),
-        ServiceSettings.defaults());
+        ServiceSettings.defaults(),
+        FeatureSettings.defaults());
   }
 
   /**
@@ -49,36 +54,42 @@ public record NodeSettings(
         push,
         trust.faster(factor),
         channels.faster(factor),
-        service);
+        service,
+        features);
   }
 
   /** Returns a copy with the given connection settings. */
   public NodeSettings with(ConnectionSettings other) {
-    return new NodeSettings(other, discovery, push, trust, channels, service);
+    return new NodeSettings(other, discovery, push, trust, channels, service, features);
   }
 
   /** Returns a copy with the given membership settings. */
   public NodeSettings with(DiscoverySettings other) {
-    return new NodeSettings(connections, other, push, trust, channels, service);
+    return new NodeSettings(connections, other, push, trust, channels, service, features);
   }
 
   /** Returns a copy with the given push settings. */
   public NodeSettings with(PushSettings other) {
-    return new NodeSettings(connections, discovery, other, trust, channels, service);
+    return new NodeSettings(connections, discovery, other, trust, channels, service, features);
   }
 
   /** Returns a copy with the given identity and signature settings. */
   public NodeSettings with(TrustSettings other) {
-    return new NodeSettings(connections, discovery, push, other, channels, service);
+    return new NodeSettings(connections, discovery, push, other, channels, service, features);
   }
 
   /** Returns a copy with the given channel settings. */
   public NodeSettings with(ChannelSettings other) {
-    return new NodeSettings(connections, discovery, push, trust, other, service);
+    return new NodeSettings(connections, discovery, push, trust, other, service, features);
   }
 
   /** Returns a copy with the given limits for publishers and subscribers. */
   public NodeSettings with(ServiceSettings other) {
-    return new NodeSettings(connections, discovery, push, trust, channels, other);
+    return new NodeSettings(connections, discovery, push, trust, channels, other, features);
+  }
+
+  /** Returns a copy with the given features. */
+  public NodeSettings with(FeatureSettings other) {
+    return new NodeSettings(connections, discovery, push, trust, channels, service, other);
   }
 }

@@ -33,21 +33,10 @@
  *       dev.hearsay.application.node.AckReport} and {@link dev.hearsay.application.node.NodeView}.
  * </ul>
  *
- * <p><b>What you implement.</b> Most applications implement nothing here. To observe every step, as
- * recording does, supply a {@link dev.hearsay.application.node.NodeMaker} that wraps a {@link
- * dev.hearsay.application.node.GossipNode} in your own {@link
- * dev.hearsay.application.node.DrivenNode}. Pass each input on unchanged, and do the same with the
- * {@link dev.hearsay.application.node.NodeEnvironment} and its {@link
- * dev.hearsay.application.node.Replies}.
- *
  * <p><b>Internal.</b> The package-private classes, and the types and members that are marked {@code
  * InternalApi}, such as {@code Ingress}, {@code Output} and {@code Reply}, can change in any
  * release. {@code NodeComponents} creates the components, {@code MessageRouter} dispatches the
  * messages from peers, and {@code PeerCommands} has the commands that only the peer uses.
- *
- * <p><b>Only for compatibility.</b> The signature of {@code NodeMaker} is API and cannot gain
- * parameters, so the internal {@code BuiltInMaker} supplies the compressor and the internal
- * settings, and is detected by its type. Do not copy this: pass a new dependency as a parameter.
  */
 @NullMarked
 package dev.hearsay.application.node;

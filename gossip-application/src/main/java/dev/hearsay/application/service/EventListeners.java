@@ -7,7 +7,6 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.PrintableText;
-import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.port.ListenerGroup;
@@ -17,6 +16,7 @@ import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * thread of its own, so nothing that it does can affect the node or another listener. Thread-safe.
  */
 @InternalApi
-public final class EventListeners extends ForwardingMetrics {
+public final class EventListeners implements GossipMetrics {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   /** How long closing waits for a callback, which may itself be waiting for the JVM to exit. */
@@ -90,16 +90,17 @@ public final class EventListeners extends ForwardingMetrics {
   private final FinalEvents finalEvents = new FinalEvents();
   private volatile boolean hasSuccessor;
 
-  /** Returns the listeners in {@code ports}, and the node's log unless one of them replaces it. */
+  /** Returns the listeners in {@code ports}, followed by the node's log. */
   static EventListeners of(NodePorts ports, PkiId self, LongSupplier nanoTime) {
-    if (ports.metrics().replacesLog()) {
-      return new EventListeners(ports.metrics());
-    }
     MessageCryptoService crypto = ports.crypto();
-    String name = PrintableText.of(crypto.nameOf(self).orElseGet(self::toString), MAX_NAME_LENGTH);
-    Logger logger = LoggerFactory.getLogger("hearsay.node." + name.replace('.', '-'));
+    Logger logger = Objects.requireNonNullElseGet(ports.logger(), () -> loggerOf(self, crypto));
     EventLog log = new EventLog(logger, nanoTime, crypto::nameOf);
     return new EventListeners(GossipMetrics.all(List.of(ports.metrics(), log)));
+  }
+
+  private static Logger loggerOf(PkiId self, MessageCryptoService crypto) {
+    String name = PrintableText.of(crypto.nameOf(self).orElseGet(self::toString), MAX_NAME_LENGTH);
+    return LoggerFactory.getLogger("hearsay.node." + name.replace('.', '-'));
   }
 
   private EventListeners(GossipMetrics listeners) {
@@ -111,18 +112,6 @@ public final class EventListeners extends ForwardingMetrics {
         targets.add(queues.getLast());
       }
     }
-  }
-
-  /** Returns a copy of {@code ports} that reports its events to this object. */
-  NodePorts installIn(NodePorts ports) {
-    return new NodePorts(
-        ports.comm(),
-        ports.codec(),
-        ports.crypto(),
-        ports.advisor(),
-        ports.channels(),
-        ports.tls(),
-        this);
   }
 
   /**
@@ -152,18 +141,9 @@ public final class EventListeners extends ForwardingMetrics {
   public void on(GossipEvent event) {
     Arguments.requirePresent("event", event);
     finalEvents.observe(event);
-    super.on(event);
-  }
-
-  @Override
-  protected void forward(Consumer<GossipMetrics> report) {
-    targets.forEach(report);
-  }
-
-  /** The node's log is one of the listeners, unless another one replaces it. */
-  @Override
-  public boolean replacesLog() {
-    return true;
+    for (GossipMetrics target : targets) {
+      target.on(event);
+    }
   }
 
   /** Returns whether the caller is a listener. */

@@ -102,12 +102,12 @@ public final class GuardedCrypto extends ForwardingCryptoService {
 
   @Override
   public Signers signer(ChannelId channel, ValidatedIdentity member) {
-    return call("signer", () -> adapter.signer(channel, member));
+    return call("signer", () -> super.signer(channel, member));
   }
 
   @Override
   public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
-    return call("signers", () -> adapter.signers(channel, signatures));
+    return call("signers", () -> super.signers(channel, signatures));
   }
 
   @Override
@@ -117,12 +117,12 @@ public final class GuardedCrypto extends ForwardingCryptoService {
 
   @Override
   public BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
-    return call("verifyHeader", () -> adapter.verifyHeader(channel, claimedNumber, header));
+    return call("verifyHeader", () -> super.verifyHeader(channel, claimedNumber, header));
   }
 
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
-    return call("verifyContent", () -> adapter.verifyContent(channel, claimedNumber, block));
+    return call("verifyContent", () -> super.verifyContent(channel, claimedNumber, block));
   }
 
   @Override
@@ -137,18 +137,18 @@ public final class GuardedCrypto extends ForwardingCryptoService {
 
   @Override
   public void verifyPast(ChannelConfig earlier, long last) {
-    AdapterException.runRefusable(adapter, "verifyPast", () -> adapter.verifyPast(earlier, last));
+    AdapterException.runRefusable(adapter, "verifyPast", () -> super.verifyPast(earlier, last));
   }
 
   @Override
   public void verifyPresent(ChannelId channel) {
-    AdapterException.run(adapter, "verifyPresent", () -> adapter.verifyPresent(channel));
+    AdapterException.run(adapter, "verifyPresent", () -> super.verifyPresent(channel));
   }
 
   @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
     try {
-      return call("verifierOf", () -> adapter.verifierOf(config));
+      return call("verifierOf", () -> super.verifierOf(config));
     } catch (AdapterException failure) {
       throw failure.unlessRefusal();
     }

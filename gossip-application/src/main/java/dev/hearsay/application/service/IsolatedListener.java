@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.domain.port.ForwardingMetrics;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs what a listener throws, so that it affects neither the node nor other listeners. */
-final class IsolatedListener extends ForwardingMetrics {
+final class IsolatedListener implements GossipMetrics {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final GossipMetrics listener;
@@ -20,9 +19,9 @@ final class IsolatedListener extends ForwardingMetrics {
   }
 
   @Override
-  protected void forward(Consumer<GossipMetrics> report) {
+  public void on(GossipEvent event) {
     try {
-      report.accept(listener);
+      listener.on(event);
     } catch (OutOfMemoryError fatal) {
       throw fatal;
     } catch (Throwable thrown) {

@@ -3,11 +3,11 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.log.RepeatFilter;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class Ledgers {
     try {
       return Objects.requireNonNull(ledger.read(number), "the ledger returned null");
     } catch (Throwable unreadable) {
-      Metric.UNREADABLE_BLOCKS.report(metrics, channel, 1);
+      metrics.on(new GossipEvent.BlockUnreadable(channel, number));
       if (warnings.tryPass(channel, clock.get().elapsedNanos()).isPresent()) {
         warn(channel, number, unreadable);
       }

@@ -2,10 +2,6 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.platform.Deadline;
 import java.time.Duration;
@@ -24,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * application may be mirroring the members. If even those overflow, the listener is told that it
  * has lost them. Thread-safe.
  */
-final class ListenerQueue extends ForwardingMetrics {
+final class ListenerQueue implements GossipMetrics {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
 
@@ -62,27 +58,18 @@ final class ListenerQueue extends ForwardingMetrics {
 
   @Override
   public void on(GossipEvent event) {
-    if (event instanceof GossipEvent.MemberAlive
-        || event instanceof GossipEvent.MemberDead
-        || event instanceof GossipEvent.MemberForgotten) {
+    if (reports.size() < MAX_BACKLOG || isAboutMembership(event)) {
       add(to -> to.on(event));
-    } else {
-      super.on(event);
-    }
-  }
-
-  @Override
-  public void memberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
-    add(to -> to.memberUpdated(peer, endpoint, external, metadata));
-  }
-
-  @Override
-  protected void forward(Consumer<GossipMetrics> report) {
-    if (reports.size() < MAX_BACKLOG) {
-      add(report);
     } else if (IsolatedListener.isWorthLogging(dropped.incrementAndGet())) {
       warnOfDroppedEvents();
     }
+  }
+
+  private static boolean isAboutMembership(GossipEvent event) {
+    return event instanceof GossipEvent.MemberAlive
+        || event instanceof GossipEvent.MemberUpdated
+        || event instanceof GossipEvent.MemberDead
+        || event instanceof GossipEvent.MemberForgotten;
   }
 
   private void warnOfDroppedEvents() {

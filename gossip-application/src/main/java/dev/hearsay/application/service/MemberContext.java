@@ -47,6 +47,11 @@ public record MemberContext(
 
   @Override
   public int maxMessageBytes() {
+    return defaultMessageBytes();
+  }
+
+  /** Returns Fabric's limit for a message, lowered if necessary to fit the heap. */
+  public static int defaultMessageBytes() {
     return HeapLimits.ofThisProcess().largestMessage(FABRIC_MESSAGE_BYTES);
   }
 

@@ -20,9 +20,10 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Scheduler;
-import dev.hearsay.domain.port.SecurityCheck;
+import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.TaskLimit;
@@ -36,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * A node that runs on its own thread and uses the shared threads of a {@link NodeRuntime} for slow
@@ -104,13 +106,11 @@ public final class RunningNode extends NodeApi implements GossipService {
    *
    * <p>If the heap is smaller than 1 GiB, the byte limits in the settings are lowered to fit.
    *
-   * <p>The node logs its events for the operator, unless a listener in {@code ports} {@link
-   * GossipMetrics#replacesLog replaces} that log. The logger name is {@code hearsay.node.} followed
-   * by the name in the node's certificate. Dots in that name become hyphens, because log formats
-   * abbreviate everything before the last dot.
+   * <p>The node logs its events for the operator. Unless {@code ports} names a logger, the logger
+   * name is {@code hearsay.node.} followed by the name in the node's certificate. Dots in that name
+   * become hyphens, because log formats abbreviate everything before the last dot.
    *
-   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits, and
-   * when the node's identity is about to expire.
+   * <p>A warning is always logged when the node's identity is about to expire.
    *
    * <p>The node owns the transport in {@code ports}, and also closes it if the start fails.
    *
@@ -120,27 +120,14 @@ public final class RunningNode extends NodeApi implements GossipService {
    */
   public static RunningNode start(
       NodeSettings settings, SelfDescription self, NodePorts ports, NodeRuntime runtime) {
-    return start(settings, self, ports, runtime, GossipNode::new);
+    return launch(settings, self, ports, runtime, GossipNode::new, LoopPorts.defaults(runtime));
   }
 
   /**
-   * Starts a node like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime)}, using
-   * {@code maker} to create it.
+   * Starts a node like {@link #start}, for wiring that records the node or binds its loop's ports.
    */
-  public static RunningNode start(
-      NodeSettings settings,
-      SelfDescription self,
-      NodePorts ports,
-      NodeRuntime runtime,
-      NodeMaker maker) {
-    return start(settings, self, ports, runtime, maker, LoopPorts.defaults(runtime));
-  }
-
-  /**
-   * Starts a node like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime,
-   * NodeMaker)}, with custom adapters for slow work, timers and random numbers.
-   */
-  public static RunningNode start(
+  @InternalApi
+  public static RunningNode launch(
       NodeSettings settings,
       SelfDescription self,
       NodePorts ports,
@@ -154,7 +141,8 @@ public final class RunningNode extends NodeApi implements GossipService {
     try {
       Arguments.requirePresent("settings", settings);
       Arguments.requireComplete("self", self);
-      Arguments.requireComplete("ports", ports);
+      Arguments.requirePresent("ports", ports);
+      Arguments.requireComplete("ports", withOptionalParts(ports));
       Arguments.requirePresent("runtime", runtime);
       Arguments.requirePresent("maker", maker);
       Arguments.requireComplete("loop", loop);
@@ -175,22 +163,16 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
-    for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
-      LOG.warn("reduced security: {}", missing.warning());
-    }
-    AdapterWarnings.log(ports);
+
     AdvertisedEndpoints.warnAboutWildcards(self);
     HeapLimits heap = HeapLimits.ofThisProcess();
     TimedSigner crypto = new TimedSigner(new GuardedCrypto(ports.crypto()), CLOCK::elapsedNanos);
     NodePorts guarded =
-        new NodePorts(
-            comm,
-            ports.codec(),
-            crypto,
-            new GuardedAdvisor(ports.advisor(), CLOCK::elapsedNanos),
-            ports.channels(),
-            ports.tls(),
-            ports.metrics());
+        ports
+            .wrap(Comm.class, adapter -> comm)
+            .wrap(MessageCryptoService.class, adapter -> crypto)
+            .wrap(
+                SecurityAdvisor.class, adapter -> new GuardedAdvisor(adapter, CLOCK::elapsedNanos));
     EventListeners listeners =
         EventListeners.of(guarded, self.identity().pkiId(), CLOCK::elapsedNanos);
     RunningNode running =
@@ -230,7 +212,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
-    super(settings, listeners.installIn(adapters), CLOCK);
+    super(settings, adapters.withMetrics(listeners), CLOCK);
     this.listeners = listeners;
     this.runtime = runtime;
     this.reminders =
@@ -510,6 +492,13 @@ public final class RunningNode extends NodeApi implements GossipService {
                 .or(() -> Optional.ofNullable(failure))
                 .ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null)));
     return new Shutdown(closingSteps(), closing);
+  }
+
+  /** Fills in the parts that may be null, so that only the required ones are checked. */
+  private static NodePorts withOptionalParts(NodePorts ports) {
+    return ports
+        .withStrategy(NodeSettings.defaults().push().strategyProvider())
+        .withLogger(NOPLogger.NOP_LOGGER);
   }
 
   private Closer closingSteps() {

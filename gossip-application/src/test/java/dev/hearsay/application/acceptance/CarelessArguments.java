@@ -211,9 +211,6 @@ final class CarelessArguments {
             getClass().getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
-              if (method.getName().equals("replacesLog")) {
-                return true;
-              }
               switch (kind) {
                 case 0, 1 -> throw new Planted(kind == 0);
                 case 2 -> Thread.currentThread().interrupt();

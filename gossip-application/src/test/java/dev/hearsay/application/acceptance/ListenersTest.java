@@ -82,7 +82,9 @@ class ListenersTest {
     RunningNode alice = start(event -> gate.join());
 
     for (int i = 0; i < 50_000; i++) {
-      alice.metrics().memberUpdated(PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY);
+      alice
+          .metrics()
+          .on(new GossipEvent.MemberUpdated(PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY));
     }
 
     done(alice.joinChan(config(1)));

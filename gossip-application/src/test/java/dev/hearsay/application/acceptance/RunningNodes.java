@@ -10,6 +10,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -29,6 +30,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
@@ -168,15 +170,16 @@ public final class RunningNodes implements AutoCloseable {
               cryptoWrapper.apply(crypto),
               crypto,
               crypto,
-              certificates -> {},
+              TlsTrust.NONE,
               listener == null ? recorded : listener);
       RunningNode node =
-          RunningNode.start(
+          RunningNode.launch(
               settings,
               new SelfDescription(external, internal(name), Bytes.EMPTY, identity),
               portsWrapper.apply(ports),
               runtime,
-              maker);
+              maker,
+              LoopPorts.defaults(runtime));
       nodes.put(name, node);
       events.put(node, recorded);
       cryptos.put(node, crypto);

@@ -14,6 +14,7 @@ import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.contracts.GossipEvents;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -81,11 +82,18 @@ class EventLogTest {
   }
 
   @Test
+  void reportThatRepeatsEverySecondIsNotLogged() {
+    log.on(new GossipEvent.Fetching(ChannelId.of("mychannel"), ENDPOINT, Instant.EPOCH));
+
+    assertThat(lines.texts()).isEmpty();
+  }
+
+  @Test
   void removalOfASeedIsLoggedOnlyIfTheSeedWasUnavailable() {
-    log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
+    log.on(new GossipEvent.SeedRemoved(ENDPOINT, SeedKind.ANCHOR));
     log.on(new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.ANCHOR, "connection refused"));
-    log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
-    log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
+    log.on(new GossipEvent.SeedRemoved(ENDPOINT, SeedKind.ANCHOR));
+    log.on(new GossipEvent.SeedRemoved(ENDPOINT, SeedKind.ANCHOR));
 
     assertLogged(
         "WARN anchor peer " + ENDPOINT + ": connection refused; still trying",
@@ -96,9 +104,9 @@ class EventLogTest {
   void seedThatWasUnavailableIsLoggedWhenItIsReached() {
     GossipEvent unavailable =
         new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.ANCHOR, "connection refused");
-    log.seedReached(ENDPOINT, SeedKind.ANCHOR, PEER);
+    log.on(new GossipEvent.SeedReached(ENDPOINT, SeedKind.ANCHOR, PEER));
     log.on(unavailable);
-    log.seedReached(ENDPOINT, SeedKind.ANCHOR, PEER);
+    log.on(new GossipEvent.SeedReached(ENDPOINT, SeedKind.ANCHOR, PEER));
     log.on(unavailable);
 
     assertLogged(
@@ -226,7 +234,7 @@ class EventLogTest {
 
   @Test
   void effectsOfSettingsAreLogged() {
-    log.on(new GossipEvent.InvisibleAbroad());
+    log.on(new GossipEvent.HiddenFromOtherOrgs());
     log.on(new GossipEvent.DuplicateIdentity(ENDPOINT));
 
     assertThat(lines.texts().getFirst())

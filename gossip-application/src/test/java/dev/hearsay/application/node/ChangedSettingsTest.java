@@ -3,7 +3,7 @@ package dev.hearsay.application.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ class ChangedSettingsTest {
 
   /** The records in the settings of a node that have such a method {@code with}. */
   static List<Record> settings() {
-    return Stream.concat(recordsIn(NodeSettings.defaults()), recordsIn(InternalSettings.defaults()))
+    return Stream.concat(recordsIn(NodeSettings.defaults()), recordsIn(FeatureSettings.defaults()))
         .filter(record ->
             Arrays.stream(record.getClass().getMethods())
                 .anyMatch(method ->

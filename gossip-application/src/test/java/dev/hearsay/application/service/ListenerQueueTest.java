@@ -4,7 +4,9 @@ package dev.hearsay.application.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,20 @@ class ListenerQueueTest {
 
     assertThat(seen).hasSize(ListenerQueue.MAX_BACKLOG + 1).last().isEqualTo(FORGOTTEN);
     assertThat(overflows).isEmpty();
+  }
+
+  @Test
+  void updateOfAMemberSurvivesABacklog() {
+    GossipEvent update =
+        new GossipEvent.MemberUpdated(PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY);
+    for (int i = 0; i < 3 * ListenerQueue.MAX_BACKLOG; i++) {
+      queue.on(event(i));
+    }
+    queue.on(update);
+
+    deliverAll();
+
+    assertThat(seen).last().isEqualTo(update);
   }
 
   @Test

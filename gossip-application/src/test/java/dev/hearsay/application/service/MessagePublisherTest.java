@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.memory.Delivery;
@@ -55,7 +56,7 @@ class MessagePublisherTest {
             crypto.service(),
             crypto.advisor(),
             crypto.channels(),
-            certificates -> {},
+            TlsTrust.NONE,
             event -> {});
     return new MessagePublisher(ports, new CommandSender(inbox::add, () -> false), 1 << 20);
   }

@@ -17,7 +17,7 @@ public sealed interface ConfigDecision {
   default Optional<ChannelConfig> adopted() {
     return switch (this) {
       case Accepted accepted -> Optional.of(accepted.config());
-      case Unproven unproven -> Optional.of(unproven.config());
+
       case Ignored ignored -> Optional.empty();
       case Refused refused -> Optional.empty();
     };
@@ -28,13 +28,6 @@ public sealed interface ConfigDecision {
    * block.
    */
   record Accepted(ChannelConfig config) implements ConfigDecision {}
-
-  /**
-   * The configuration takes effect, but only the orderers vouch for it.
-   *
-   * @param reason why the administrators' signatures could not be checked
-   */
-  record Unproven(ChannelConfig config, String reason) implements ConfigDecision {}
 
   /**
    * The transaction is invalid. The block is committed, but the current configuration remains in

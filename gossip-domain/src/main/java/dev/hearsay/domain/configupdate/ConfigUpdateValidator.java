@@ -9,13 +9,12 @@ import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.configupdate.ConfigDecision.Accepted;
 import dev.hearsay.domain.configupdate.ConfigDecision.Ignored;
 import dev.hearsay.domain.configupdate.ConfigDecision.Refused;
-import dev.hearsay.domain.configupdate.ConfigDecision.Unproven;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.ConfigTransaction;
 import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
-import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.LedgerCrypto;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +32,13 @@ public final class ConfigUpdateValidator {
   private static final String CONSORTIUMS = ConfigElements.ROOT + "/Consortiums";
 
   private final BlockFormat format;
-  private final MessageCryptoService crypto;
+  private final LedgerCrypto crypto;
 
   /**
    * Creates a validator that reads blocks with {@code format} and verifies signatures with {@code
    * crypto}.
    */
-  public ConfigUpdateValidator(BlockFormat format, MessageCryptoService crypto) {
+  public ConfigUpdateValidator(BlockFormat format, LedgerCrypto crypto) {
     this.format = format;
     this.crypto = crypto;
   }
@@ -60,8 +59,7 @@ public final class ConfigUpdateValidator {
     ChannelConfig before = read(current);
     Optional<Signers> orderer = crypto.signers(before.channel(), to.signature().stream().toList());
     if (orderer.isEmpty()) {
-      return validateWithoutSignatures(
-          before, next, "the crypto adapter cannot identify administrators");
+      return new Refused("the crypto adapter cannot identify its signers");
     }
     if (!to.channel().equals(before.channel()) || orderer.get().count() == 0) {
       return new Ignored("no valid member of the channel has signed its transaction");
@@ -73,18 +71,6 @@ public final class ConfigUpdateValidator {
       ChannelConfig after = read(next);
       requireImmutablePartsUnchanged(from, to);
       return new Accepted(after);
-    } catch (InvalidConfigException refused) {
-      return refusal(refused);
-    }
-  }
-
-  private ConfigDecision validateWithoutSignatures(
-      ChannelConfig before, Bytes next, String reason) {
-    try {
-      ChannelConfig after = read(next);
-      return Long.compareUnsigned(after.sequence(), before.sequence()) > 0
-          ? new Unproven(after, reason)
-          : new Refused(wrongSequence(before.sequence(), after.sequence()));
     } catch (InvalidConfigException refused) {
       return refusal(refused);
     }

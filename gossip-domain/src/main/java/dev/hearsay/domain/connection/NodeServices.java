@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
@@ -27,7 +27,7 @@ public record NodeServices<T>(
     Scheduler<T> timers,
     Randomness randomness,
     GossipMetrics metrics,
-    InternalSettings settings) {
+    FeatureSettings settings) {
 
   /**
    * Returns the services for a subcomponent that has its own timer type.

@@ -6,13 +6,13 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.port.OrdererListener.Finding;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
@@ -302,7 +302,7 @@ public final class BlockStream {
     long first = owner.height();
     Source opened = new Source(orderer, delivery, first, contact, now);
     source = opened;
-    ports.client().deliver(delivery, orderer, new DeliverRequest(channel, first, Content.BLOCKS));
+    ports.client().deliver(delivery, orderer, DeliverRequest.from(channel, first, Content.BLOCKS));
     requestNext(opened, 0, now);
   }
 
@@ -456,7 +456,7 @@ public final class BlockStream {
       source.contact = Contact.CONFIRMED;
     } else if (source.contact != Contact.CONFIRMED) {
       source.contact = Contact.MISSED;
-      problem = "%s: %s".formatted(source.orderer.endpoint(), ProbeListener.MISSED_ORDERER);
+      problem = "%s: %s".formatted(source.orderer.endpoint(), Finding.MISSED_ORDERER);
       problemKind = problem;
     }
   }

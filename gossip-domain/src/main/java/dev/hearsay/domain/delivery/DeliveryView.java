@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.delivery;
 
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;

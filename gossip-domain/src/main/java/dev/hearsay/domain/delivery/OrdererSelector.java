@@ -3,7 +3,7 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.time.Now;
@@ -90,7 +90,7 @@ public final class OrdererWatch {
   private final OrdererSelector selector;
   private final Listener listener;
   private final Evidence evidence;
-  private final BiPredicate<Long, Bytes> verifier;
+  private final BiPredicate<DeliverRequest, Bytes> verifier;
 
   /** The unanswered requests, keyed by delivery number. */
   private final Map<Long, Request> requests = new LinkedHashMap<>();
@@ -101,8 +101,8 @@ public final class OrdererWatch {
    */
   private final Set<Orderer> presumedUp = new HashSet<>();
 
-  /** The number of the awaited block. */
-  private long number;
+  /** The request for the awaited header. */
+  private DeliverRequest awaited;
 
   private long startedNanos;
 
@@ -116,28 +116,29 @@ public final class OrdererWatch {
 
   /** Creates a watch, which does nothing until {@link #start} is called. */
   public OrdererWatch(ChannelId channel, DeliveryPorts ports, Listener listener) {
-    this(channel, ports, Evidence.FIRST_BYTES, (number, header) -> true, listener);
+    this(channel, ports, Evidence.FIRST_BYTES, (request, header) -> true, listener);
   }
 
   private OrdererWatch(
       ChannelId channel,
       DeliveryPorts ports,
       Evidence evidence,
-      BiPredicate<Long, Bytes> verifier,
+      BiPredicate<DeliverRequest, Bytes> verifier,
       Listener listener) {
     this.evidence = evidence;
     this.verifier = verifier;
     this.channel = channel;
+    this.awaited = new DeliverRequest.NewestHeader(channel);
     this.ports = ports;
     this.selector = ports.selector();
     this.listener = listener;
   }
 
-  /** Creates a watch that reports only the answers that pass a check of the number and header. */
+  /** Creates a watch that reports only the answers that pass a check of the request and header. */
   public static OrdererWatch verifying(
       ChannelId channel,
       DeliveryPorts ports,
-      BiPredicate<Long, Bytes> verifier,
+      BiPredicate<DeliverRequest, Bytes> verifier,
       Listener listener) {
     return new OrdererWatch(channel, ports, Evidence.VERIFIED_HEADER, verifier, listener);
   }
@@ -146,19 +147,27 @@ public final class OrdererWatch {
    * Starts waiting for a block. Open requests for the same block are kept. An open request for
    * another block is canceled, and its orderer counts as lagging.
    *
-   * @param next the unsigned number of the block. The largest unsigned value stands for the
-   *     {@linkplain DeliverRequest#newest newest} block
+   * @param next the unsigned number of the block
    */
   public void start(long next, List<Orderer> orderers, Now now) {
+    start(new DeliverRequest.Range(channel, next, next, Content.HEADERS), orderers, now);
+  }
+
+  /** Starts waiting for the header of the newest block, which an orderer sends at once. */
+  public void startAtNewest(List<Orderer> orderers, Now now) {
+    start(new DeliverRequest.NewestHeader(channel), orderers, now);
+  }
+
+  private void start(DeliverRequest header, List<Orderer> orderers, Now now) {
     selector.replace(orderers);
-    if (next != number) {
+    if (!header.equals(awaited)) {
       requests.forEach((delivery, request) -> {
         ports.client().cancel(delivery);
         selector.failed(request.orderer(), DeliveryEnd.LAGGING, now);
       });
       requests.clear();
     }
-    number = next;
+    awaited = header;
     startedNanos = now.elapsedNanos();
     isWatching = true;
     presumedUp.clear();
@@ -218,7 +227,7 @@ public final class OrdererWatch {
       return;
     }
     ports.client().cancel(delivery);
-    if (isWatching && !verifier.test(number, header)) {
+    if (isWatching && !verifier.test(awaited, header)) {
       selector.failed(request.orderer(), DeliveryEnd.INVALID_BLOCK, now);
       listener.failed(DeliveryEnd.INVALID_BLOCK);
       proceed(now);
@@ -312,8 +321,7 @@ public final class OrdererWatch {
     long delivery = ports.deliveryNumbers().getAsLong();
     boolean followsOutage = presumedUp.isEmpty();
     requests.put(delivery, new Request(orderer, now.elapsedNanos(), followsOutage, new Progress()));
-    DeliverRequest header = new DeliverRequest(channel, number, Content.HEADERS);
-    ports.client().deliverThrough(delivery, orderer, header, number);
+    ports.client().deliver(delivery, orderer, awaited);
     ports.client().request(delivery, 1);
   }
 

@@ -7,6 +7,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
@@ -141,7 +142,9 @@ final class Suspicion {
           OrdererWatch.verifying(
               channel,
               ports.withNewSelector(),
-              owner::isHeaderOfNext,
+              (request, header) ->
+                  request instanceof DeliverRequest.Range range
+                      && owner.isHeaderOfNext(range.first(), header),
               answer -> proof = new Proof(answer.orderer(), answer.nanos()));
     }
     if (!watch.isWatching()) {

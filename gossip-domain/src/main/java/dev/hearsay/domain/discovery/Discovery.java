@@ -90,7 +90,7 @@ public final class Discovery implements MembershipView {
     }
     phase = Phase.RUNNING;
     if (node.self().externalEndpoint().isNone()) {
-      node.emit(new GossipEvent.InvisibleAbroad());
+      node.emit(new GossipEvent.HiddenFromOtherOrgs());
     }
     heartbeats.start();
     sync.roundDue(now);

@@ -6,8 +6,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The intervals and limits for membership. The names and defaults are the same as in Fabric. This
- * record cannot grow, so new settings belong in {@code InternalSettings}.
+ * The intervals and limits for membership. The names and defaults are the same as in Fabric.
  *
  * @param aliveTimeInterval the interval between this node's heartbeats
  * @param aliveExpirationTimeout how long a member can go without a heartbeat before it is declared

@@ -374,13 +374,12 @@ final class MemberLifecycle {
   }
 
   private void report(NetworkMember member) {
-    node.services()
-        .metrics()
-        .memberUpdated(
+    node.emit(
+        new GossipEvent.MemberUpdated(
             member.pkiId(),
             member.preferredEndpoint(),
             member.externalEndpoint(),
-            member.metadata());
+            member.metadata()));
   }
 
   private void announceDead(MemberEntry entry, DeathCause cause, Now now) {

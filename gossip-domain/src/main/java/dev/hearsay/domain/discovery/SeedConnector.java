@@ -2,6 +2,7 @@
 package dev.hearsay.domain.discovery;
 
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.event.GossipEvent.SeedUnavailable;
 import dev.hearsay.domain.id.ChannelId;
@@ -157,7 +158,7 @@ final class SeedConnector {
       // Another entry for the same endpoint may expect a different organization.
       remaining.forEach(other -> connect(other, now));
       if (callsTo(endpoint).isEmpty()) {
-        node.services().metrics().seedRemoved(endpoint, kind(calls.getFirst().seed()));
+        node.emit(new GossipEvent.SeedRemoved(endpoint, kind(calls.getFirst().seed())));
       }
     }
   }
@@ -445,7 +446,7 @@ final class SeedConnector {
     if (isConfigured(seed)) {
       enter(new State.Done(seed, attempt, peer));
       addressesOf(seed).reached(seed.endpoint().pinnedAddress());
-      node.services().metrics().seedReached(seed.endpoint(), kind(seed), peer);
+      node.emit(new GossipEvent.SeedReached(seed.endpoint(), kind(seed), peer));
       lookUpOnce(seed);
     } else {
       states.remove(Target.of(seed.endpoint()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.event;
 
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -9,12 +10,15 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
+import java.time.Instant;
 
 /**
  * An event that occurs in a node. Metrics, logs and live views are built from these events.
  *
  * <p>An event reports something that has already happened. The domain does not depend on event
  * listeners.
+ *
+ * <p>Later releases add events, so a {@code switch} over them needs a {@code default} branch.
  */
 public sealed interface GossipEvent {
 
@@ -105,6 +109,17 @@ public sealed interface GossipEvent {
    */
   record SeedUnavailable(Endpoint endpoint, SeedKind kind, String cause) implements GossipEvent {}
 
+  /**
+   * A bootstrap or anchor peer was reached, either on the first attempt or after {@link
+   * SeedUnavailable}.
+   *
+   * @param peer the peer that listens at the endpoint, which can be this node
+   */
+  record SeedReached(Endpoint endpoint, SeedKind kind, PkiId peer) implements GossipEvent {}
+
+  /** The node has stopped calling a seed, because no channel configuration lists it anymore. */
+  record SeedRemoved(Endpoint endpoint, SeedKind kind) implements GossipEvent {}
+
   // ---- Membership ----
 
   /** The reason why a member was marked alive. */
@@ -138,6 +153,16 @@ public sealed interface GossipEvent {
   /** A member was marked alive. */
   record MemberAlive(PkiId peer, Endpoint endpoint, AliveCause cause) implements GossipEvent {}
 
+  /**
+   * The addresses and metadata of a live member. Reported after {@link MemberAlive}, and whenever
+   * they change.
+   *
+   * @param endpoint the address that this node dials
+   * @param external the address for other organizations; may be {@link Endpoint#NONE}
+   */
+  record MemberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata)
+      implements GossipEvent {}
+
   /** A member was declared dead. */
   record MemberDead(PkiId peer, Endpoint endpoint, DeathCause cause) implements GossipEvent {}
 
@@ -151,7 +176,7 @@ public sealed interface GossipEvent {
   record DuplicateIdentity(Endpoint endpoint) implements GossipEvent {}
 
   /** This node has no external endpoint, so it is invisible to other organizations. */
-  record InvisibleAbroad() implements GossipEvent {}
+  record HiddenFromOtherOrgs() implements GossipEvent {}
 
   // ---- Identities ----
 
@@ -249,6 +274,9 @@ public sealed interface GossipEvent {
    */
   record BlocksSkipped(ChannelId channel, long below, long count) implements GossipEvent {}
 
+  /** The ledger failed to read a block that a peer had requested. */
+  record BlockUnreadable(ChannelId channel, long number) implements GossipEvent {}
+
   /**
    * The verification of a message or block finished, whether or not it succeeded.
    *
@@ -309,7 +337,39 @@ public sealed interface GossipEvent {
   /** This node became its organization's leader in a channel, or stopped being the leader. */
   record LeaderChanged(ChannelId channel, boolean leader) implements GossipEvent {}
 
+  /** This node started or stopped fetching blocks in place of a leader that supplies none. */
+  record StandingIn(ChannelId channel, boolean standingIn) implements GossipEvent {}
+
+  /** This follower started or stopped waiting at a connected orderer for the next block. */
+  record WatchingOrderer(ChannelId channel, boolean watching) implements GossipEvent {}
+
+  /**
+   * The orderer that is delivering a channel's blocks. Reported every second while the node is
+   * fetching blocks, and when it stops fetching.
+   *
+   * @param orderer the orderer that is sending blocks, or {@link Endpoint#NONE} if there is none
+   * @param lastBlock the time at which the last block arrived from an orderer or, if none has
+   *     arrived, the time at which fetching began
+   */
+  record Fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) implements GossipEvent {}
+
+  /** An orderer has stopped sending a channel's blocks. */
+  record OrdererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause)
+      implements GossipEvent {}
+
+  /**
+   * The number of old blocks that a ledger still has to backfill. Reported when the node joins the
+   * channel and whenever the number changes, but only for ledgers that are being backfilled.
+   *
+   * @param remaining the unsigned number of missing blocks or, once all are fetched, of unverified
+   *     blocks, so it rises again when fetching ends; 0 if the ledger starts at block 0
+   */
+  record Backfilling(ChannelId channel, long remaining) implements GossipEvent {}
+
   /** A step of private data handling finished. */
   record PrivateDataHandled(ChannelId channel, PrivateDataStep step, Duration elapsed)
       implements GossipEvent {}
+
+  /** The node refused private data, or a request for it, because the crypto adapter failed. */
+  record PrivateDataCryptoFailed(ChannelId channel, Instant time) implements GossipEvent {}
 }

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.id.Bytes;
+import java.util.OptionalLong;
 
 /**
  * A {@link Ledger} that can also grow toward block 0. A node backfills the blocks below {@link
@@ -30,36 +31,30 @@ public interface BackfillableLedger extends Ledger {
   /**
    * Returns the number of the lowest block that is known to have valid signatures, as do all later
    * blocks. Appended blocks count as verified, but prepended blocks count only after {@link
-   * #markVerified}. The node does not serve unverified blocks. The default implementation returns
-   * {@link #first}, so blocks that are still unverified when the node stops are later served
-   * unchecked.
-   *
-   * <p><b>A wrapper must forward this method.</b> If it does not, only the built-in ledger logs a
-   * warning, and {@code BackfillableLedgerContract} skips its tests of verification.
+   * #markVerified}. The node does not serve unverified blocks.
    */
-  default long firstVerified() {
-    return first();
-  }
+  long firstVerified();
+
+  /**
+   * Returns the unsigned number below which all stored blocks were prepended, or empty if the
+   * ledger does not record this. Without the number, a node whose ledger has no {@link
+   * #configuration} treats every stored block as backfilled.
+   */
+  OptionalLong firstAppended();
 
   /**
    * Records that the prepended blocks from the given number onward have valid signatures. A crash
    * may lose the record. A number that is not in the ledger is ignored.
-   *
-   * <p><b>A wrapper must forward this method.</b> The default implementation records nothing, so
-   * the node verifies the blocks again after every restart. {@code BackfillableLedgerContract}
-   * detects the omission.
    */
-  default void markVerified(long first) {}
+  void markVerified(long first);
 
   /**
    * Durably replaces a prepended block with a copy that differs only in its metadata. Blocks are
    * replaced in descending order.
    *
-   * @return false if nothing was stored; the default implementation never stores anything, so the
-   *     verification of backfilled blocks stops at the first invalid block
+   * @return false if nothing was stored, in which case the verification of backfilled blocks stops
+   *     at the first invalid block
    * @throws java.io.UncheckedIOException in the same cases as {@link #prepend}
    */
-  default boolean replace(long number, Bytes block) {
-    return false;
-  }
+  boolean replace(long number, Bytes block);
 }

@@ -19,14 +19,18 @@ import java.util.Optional;
  *
  * <p>Not promised: that a block is valid. Signatures and hashes are checked by {@link
  * MessageCryptoService}.
- *
- * <p>A wrapper hides the internal {@code Headers} capability. The node then cannot read the newest
- * header of a Fabric 3 orderer, so readiness does not wait for the orderers' height.
  */
 public interface BlockFormat {
 
   /** Returns a summary of a block, or empty if the bytes are not a block. Never throws. */
   Optional<BlockSummary> summarize(Bytes block);
+
+  /**
+   * Returns the unsigned number of a block, or empty if the bytes are not a block. Unlike {@link
+   * #summarize}, this method also reads a block that an orderer has sent without its transactions.
+   * Never throws.
+   */
+  Optional<Long> numberOf(Bytes header);
 
   /**
    * Reads the channel configuration from a block.
@@ -63,25 +67,6 @@ public interface BlockFormat {
       return configTransaction(block).map(ConfigTransaction::sequence);
     } catch (InvalidConfigException malformed) {
       return Optional.empty();
-    }
-  }
-
-  /** An optional capability of a format: reading a block that has no transactions. */
-  @InternalApi
-  interface Headers {
-
-    /**
-     * Returns the unsigned number in the header of a block, with or without its transactions, or
-     * empty if the bytes are not a block. Never throws.
-     */
-    @InternalApi
-    Optional<Long> numberOf(Bytes header);
-
-    /** Returns the format's capability or, if it lacks one, a reader of complete blocks. */
-    static Headers of(BlockFormat format) {
-      return format instanceof Headers headers
-          ? headers
-          : block -> format.summarize(block).map(BlockSummary::number);
     }
   }
 

@@ -22,7 +22,7 @@ public interface ChannelConfigurations {
 
   /**
    * Removes the configuration of a channel. Unknown channels are ignored. A node releases an
-   * earlier configuration separately, with {@link HistoricalVerifier#verifyPresent}.
+   * earlier configuration separately, with {@link LedgerCrypto#verifyPresent}.
    */
   void forget(ChannelId channel);
 }

@@ -33,10 +33,6 @@ import java.util.Optional;
  *
  * <p>Not promised: delivery; ordering across links; a timeout for dials; that a written envelope is
  * ever sent; that the remote side notices when a link closes while the network is failing.
- *
- * <p>A wrapper hides the internal {@code Resolver} capability, so a shared bootstrap name is
- * treated as one peer, and separate groups take longer to merge. To keep the capability, extend
- * {@link ForwardingComm}, or pass the unwrapped transport as the node's {@link TlsTrust}.
  */
 public interface Comm extends AutoCloseable {
 
@@ -86,16 +82,18 @@ public interface Comm extends AutoCloseable {
   boolean write(LinkId link, Envelope envelope);
 
   /**
-   * Returns the maximum size of a message that can be written. The default is 100 MiB, as in
-   * Fabric. If a message exceeds the receiver's limit, only its link is closed, and the receiver
-   * reports {@link LinkEnd#OVERSIZED}.
-   *
-   * <p><b>A wrapper must forward this method.</b> Otherwise, the node does not learn of a lower
-   * limit, and writes messages that close their links.
+   * Returns the maximum size of a message that can be written; Fabric's is 100 MiB. If a message
+   * exceeds the receiver's limit, only its link is closed, and the receiver reports {@link
+   * LinkEnd#OVERSIZED}.
    */
-  default int maxMessageBytes() {
-    return 100 * 1024 * 1024;
-  }
+  int maxMessageBytes();
+
+  /**
+   * Returns the part of the transport that looks up names, or empty if it has none. Without a
+   * resolver, a bootstrap name that several peers share is treated as one peer, so separate groups
+   * take longer to merge.
+   */
+  Optional<Resolver> resolver();
 
   /**
    * Closes a link gracefully after everything written so far has been sent. Either side can finish
@@ -135,10 +133,10 @@ public interface Comm extends AutoCloseable {
   void close();
 
   /**
-   * A transport that can list the addresses of a name, and {@linkplain Endpoint#pinnedTo dial each
-   * one}.
+   * Lists the addresses of a name, each of which the transport can {@linkplain Endpoint#pinnedTo
+   * dial}.
    */
-  @InternalApi
+  @FunctionalInterface
   interface Resolver {
 
     /** The offload lane on which a name is looked up. */
@@ -149,25 +147,6 @@ public interface Comm extends AutoCloseable {
      * Returns the addresses of a dialable endpoint's host, or an empty list if they are unknown,
      * for example because a proxy resolves the name. Called outside the node loop, and may block.
      */
-    @InternalApi
     List<String> addressesOf(Endpoint name);
-
-    /** Returns the resolver of a node's transport, or of the transport that it forwards to. */
-    static Optional<Resolver> find(Comm comm, TlsTrust tls) {
-      if (comm instanceof Resolver resolver) {
-        return Optional.of(resolver);
-      }
-      if (comm instanceof ForwardingComm wrapper) {
-        return find(wrapper.delegate(), tls);
-      }
-      // Only for compatibility: older wrappers hide the resolver, but usually pass the wrapped
-      // transport as the TlsTrust. Do not copy this. A new capability should be a port of its own.
-      return tls instanceof Resolver wrapped ? Optional.of(wrapped) : Optional.empty();
-    }
-
-    /** Returns the resolver that {@link #find} finds, or one that knows no addresses. */
-    static Resolver of(Comm comm, TlsTrust tls) {
-      return find(comm, tls).orElse(name -> List.of());
-    }
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
@@ -13,6 +12,8 @@ import dev.hearsay.domain.message.Rejection;
  * <p>Calls for the same link never overlap. The first call for a link is {@link #linkUp}, unless
  * the link is outbound and never comes up. The last call is {@link #linkDown}, which occurs exactly
  * once.
+ *
+ * <p>To wrap a listener, extend {@link ForwardingCommListener}.
  */
 public interface CommListener {
 
@@ -39,17 +40,16 @@ public interface CommListener {
    *
    * @param bytes the number of the message's bytes that have arrived since the previous report
    */
-  default void receiving(LinkId link, int bytes) {}
+  void receiving(LinkId link, int bytes);
 
   /** Reports that the link is writable again after {@link Comm#write} returned false. */
   void writable(LinkId link);
 
   /**
-   * Reports that a link is about to go down because of TLS. This report is optional. It makes the
-   * diagnoses of {@code hearsay doctor} more precise.
+   * Reports that a link is about to go down because of TLS. A transport need not report this. It
+   * makes the diagnoses of {@code hearsay doctor} more precise.
    */
-  @InternalApi
-  default void tlsFailed(LinkId link, TlsFailure cause) {}
+  void tlsFailed(LinkId link, TlsFailure cause);
 
   /**
    * Reports that a link has closed or a dial has failed.
@@ -84,21 +84,13 @@ public interface CommListener {
    *
    * @param remoteHost the remote socket address without its port
    */
-  default void deliverCalled(String remoteHost) {}
+  void deliverCalled(String remoteHost);
 
   /**
-   * A listener that also learns when the transport cannot accept connections. If a wrapper hides
-   * this capability, the transport reports a {@linkplain #refused rejection} instead.
+   * Reports that the transport cannot accept connections, and will try again. An implementation
+   * must rate-limit its logging.
+   *
+   * @param detail a one-line description for the log
    */
-  @InternalApi
-  interface AcceptFailures {
-
-    /**
-     * Reports a failure after which the transport will try again. An implementation must rate-limit
-     * its logging.
-     *
-     * @param detail a one-line description for the log
-     */
-    void acceptFailed(String detail);
-  }
+  void acceptFailed(String detail);
 }

@@ -5,14 +5,15 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A base class for wrappers that forwards every call to another transport. A subclass overrides
  * only the methods that it changes, and stays correct when a later release adds a method.
  *
- * <p>The node also finds the delegate's internal capabilities through this class, such as the
- * lookup of a shared bootstrap name. {@link TlsTrust} is a port of its own, so keep passing the
- * delegate for that port.
+ * <p>*
+ *
+ * <p>{@link TlsTrust} is a port of its own, so keep passing the delegate for that port.
  */
 public abstract class ForwardingComm implements Comm {
 
@@ -51,6 +52,11 @@ public abstract class ForwardingComm implements Comm {
   @Override
   public int maxMessageBytes() {
     return delegate.maxMessageBytes();
+  }
+
+  @Override
+  public Optional<Resolver> resolver() {
+    return delegate.resolver();
   }
 
   @Override

@@ -52,6 +52,20 @@ public abstract class ForwardingCryptoService implements StrictCryptoService {
   }
 
   @Override
+  public Optional<CertificateDates> certificateDates() {
+    return delegate.certificateDates();
+  }
+
+  /**
+   * Returns this wrapper if the delegate has the port, so that a subclass intercepts those calls
+   * too.
+   */
+  @Override
+  public Optional<LedgerCrypto> ledgerCrypto() {
+    return delegate.ledgerCrypto().map(port -> this);
+  }
+
+  @Override
   public Optional<PkiId> pkiIdOf(PeerIdentity identity) {
     return delegate.pkiIdOf(identity);
   }
@@ -84,12 +98,12 @@ public abstract class ForwardingCryptoService implements StrictCryptoService {
 
   @Override
   public Signers signer(ChannelId channel, ValidatedIdentity member) {
-    return delegate.signer(channel, member);
+    return LedgerCrypto.of(delegate).signer(channel, member);
   }
 
   @Override
   public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
-    return delegate.signers(channel, signatures);
+    return LedgerCrypto.of(delegate).signers(channel, signatures);
   }
 
   @Override
@@ -99,12 +113,12 @@ public abstract class ForwardingCryptoService implements StrictCryptoService {
 
   @Override
   public BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
-    return delegate.verifyHeader(channel, claimedNumber, header);
+    return LedgerCrypto.of(delegate).verifyHeader(channel, claimedNumber, header);
   }
 
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
-    return delegate.verifyContent(channel, claimedNumber, block);
+    return LedgerCrypto.of(delegate).verifyContent(channel, claimedNumber, block);
   }
 
   @Override
@@ -119,16 +133,16 @@ public abstract class ForwardingCryptoService implements StrictCryptoService {
 
   @Override
   public void verifyPast(ChannelConfig earlier, long last) {
-    delegate.verifyPast(earlier, last);
+    LedgerCrypto.of(delegate).verifyPast(earlier, last);
   }
 
   @Override
   public void verifyPresent(ChannelId channel) {
-    delegate.verifyPresent(channel);
+    LedgerCrypto.of(delegate).verifyPresent(channel);
   }
 
   @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
-    return delegate.verifierOf(config);
+    return LedgerCrypto.of(delegate).verifierOf(config);
   }
 }

@@ -20,10 +20,8 @@ import java.util.Optional;
  *
  * <p>Not promised: that a block is valid, or that it chains to the previous block.
  *
- * <p>If a wrapper hides {@link BackfillableLedger}, old blocks are not backfilled, and backfilled
- * blocks are served even if they are unverified. A wrapped ledger that discards its blocks is
- * treated as an empty one, so the node fetches missing blocks instead of skipping them, and an
- * unusable disk causes only a warning.
+ * <p>A ledger that can also store earlier blocks implements {@link BackfillableLedger}, and so does
+ * a wrapper around such a ledger. The node then backfills it, and serves only its verified blocks.
  */
 public interface Ledger extends BlockReader, AutoCloseable {
 
@@ -62,8 +60,10 @@ public interface Ledger extends BlockReader, AutoCloseable {
    * configuration. A ledger that determines the active configuration on its own must record that
    * this block's configuration is to be ignored.
    *
-   * <p><b>A wrapper must forward this method.</b> The default implementation appends an ordinary
-   * block, so such a ledger can adopt the configuration after a crash.
+   * <p>*
+   *
+   * <p>The default implementation appends an ordinary block, which is right for a ledger that
+   * relies on the argument {@code configures} of {@link #append}.
    *
    * @param number the block number, as for {@link #append}
    */

@@ -2,12 +2,12 @@
 package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.event.GossipEvent;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The result of {@link GossipMetrics#all}, which a node takes apart to isolate each listener. */
 @InternalApi
-public final class ListenerGroup extends ForwardingMetrics {
+public final class ListenerGroup implements GossipMetrics {
 
   private final List<GossipMetrics> members;
 
@@ -21,12 +21,7 @@ public final class ListenerGroup extends ForwardingMetrics {
   }
 
   @Override
-  protected void forward(Consumer<GossipMetrics> report) {
-    members.forEach(report);
-  }
-
-  @Override
-  public boolean replacesLog() {
-    return members.stream().anyMatch(GossipMetrics::replacesLog);
+  public void on(GossipEvent event) {
+    members.forEach(member -> member.on(event));
   }
 }

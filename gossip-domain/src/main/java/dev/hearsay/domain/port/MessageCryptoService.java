@@ -3,9 +3,11 @@ package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import java.util.Optional;
 
 /**
  * The service that validates identities, verifies signatures and blocks, and signs on behalf of
@@ -13,9 +15,9 @@ import dev.hearsay.domain.message.Rejection;
  * However, an idle node loop verifies blocks of up to 32 KiB itself, so {@link #verifyBlock} and
  * {@link #linkOf} should not wait for a disk or the network.
  *
- * <p>A new adapter should implement {@link StrictCryptoService}, and a wrapper should extend {@link
- * ForwardingCryptoService}. Callers depend on the narrowest of the six role interfaces that this
- * interface extends.
+ * <p>This interface is enough for the gossip service. An adapter for a full node implements {@link
+ * StrictCryptoService}, and a wrapper can extend {@link ForwardingCryptoService}. Callers depend on
+ * the narrowest of the role interfaces that this interface extends.
  *
  * <p>The eight methods of Fabric's {@code MessageCryptoService} map to this interface as follows:
  *
@@ -28,22 +30,41 @@ import dev.hearsay.domain.message.Rejection;
  *   <li>{@code Verify}: {@link #verify}
  *   <li>{@code VerifyByChannel}: {@link #verifyByChannel}
  *   <li>{@code VerifyBlock}: {@link #verifyBlock}
- *   <li>{@code VerifyBlockAttestation}: {@link #verifyHeader}
+ *   <li>{@code VerifyBlockAttestation}: {@link LedgerCrypto#verifyHeader}
  * </ul>
- *
- * <p>For compatibility with existing adapters, some methods have a default implementation that
- * disables a {@link SecurityCheck}. At startup, a node logs a warning for each missing check.
  *
  * <p>Not promised: constant-time execution, or that signing the same bytes twice produces the same
  * signature.
  */
 public interface MessageCryptoService
-    extends SigningService,
-        IdentityValidator,
-        ChannelAuthorizer,
-        BlockVerifier,
-        BlockHasher,
-        HistoricalVerifier {
+    extends SigningService, IdentityValidator, ChannelAuthorizer, BlockVerifier {
+
+  /**
+   * Returns the hashes that link a block to its neighbors. A node rejects a block that does not
+   * continue the chain.
+   *
+   * @param block a block, with or without its data; it may not have been verified
+   * @return the hashes, or {@link BlockLink#UNKNOWN} if the block is malformed
+   */
+  BlockLink linkOf(Bytes block);
+
+  /**
+   * Returns the height that the ledger must reach to contain the configuration that a block claims
+   * to depend on. A block that is rejected while the ledger is below this height is reported as
+   * having arrived early rather than as invalid. The block is rejected either way.
+   *
+   * @return the height as an unsigned value, or 0 if no configuration would make the block valid or
+   *     if this service cannot tell
+   */
+  default long verifiableFrom(ChannelId channel, long claimedNumber, Bytes block) {
+    return 0;
+  }
+
+  /**
+   * Returns the checks that a full node needs, or empty if this adapter is only for the gossip
+   * service.
+   */
+  Optional<LedgerCrypto> ledgerCrypto();
 
   /**
    * Data with a signature that is not necessarily valid.

@@ -32,24 +32,13 @@ public interface OrdererClient extends AutoCloseable {
   void start(OrdererListener listener);
 
   /**
-   * Requests all blocks of a channel from a given number onward, including blocks that do not exist
-   * yet.
+   * Requests blocks of a channel, including blocks that do not exist yet. After the last block of
+   * the request, the delivery should end with {@link DeliveryEnd#SUCCESS}. A client that sends
+   * further blocks instead only wastes them, because the caller cancels the delivery.
    *
    * @param delivery a new number that identifies the delivery
    */
   void deliver(long delivery, Orderer orderer, DeliverRequest request);
-
-  /**
-   * Starts a delivery like {@link #deliver}, for a caller that needs no blocks after {@code last}.
-   * The delivery may end with {@link DeliveryEnd#SUCCESS} after that block. The default
-   * implementation ignores {@code last}, which wastes the blocks that are already in transit when
-   * the caller cancels the delivery.
-   *
-   * @param last the number of the last block that is needed, unsigned
-   */
-  default void deliverThrough(long delivery, Orderer orderer, DeliverRequest request, long last) {
-    deliver(delivery, orderer, request);
-  }
 
   /**
    * Allows a delivery to report the given number of additional blocks. A new delivery may not
@@ -69,32 +58,67 @@ public interface OrdererClient extends AutoCloseable {
   @Override
   void close();
 
-  /**
-   * A request for blocks from an orderer.
-   *
-   * <p>A request for the {@link Content#HEADERS} from block 2<sup>64</sup> - 1, which no chain
-   * reaches, asks for the newest block only. A client that does not know this rule reports {@link
-   * DeliveryEnd#NOT_FOUND}, and the node does without the orderer's height.
-   *
-   * <p>That magic block number exists only for compatibility, because neither this record nor
-   * {@link Content} can gain a member without breaking applications. Do not copy it. A new API
-   * should give such a request a type of its own.
-   *
-   * @param first the number of the first block, unsigned
-   * @param content whether to send full blocks or only headers
-   */
-  record DeliverRequest(ChannelId channel, long first, Content content) {
+  /** A request for blocks from an orderer. */
+  sealed interface DeliverRequest {
 
-    /** Returns a request for the header of a channel's newest block. */
+    /** Returns the channel. */
+    ChannelId channel();
+
+    /** Returns whether to send full blocks or only headers. */
+    Content content();
+
+    /** Returns whether the request is complete after the given number of blocks. */
     @InternalApi
-    public static DeliverRequest newest(ChannelId channel) {
-      return new DeliverRequest(channel, BlockNumbers.HIGHEST, Content.HEADERS);
+    boolean endsAfter(long blocks);
+
+    /** Returns a request that starts with the block that follows the given number of blocks. */
+    @InternalApi
+    DeliverRequest after(long blocks);
+
+    /** Returns a request for all blocks from {@code first} onward. */
+    static Range from(ChannelId channel, long first, Content content) {
+      return new Range(channel, first, BlockNumbers.HIGHEST, content);
     }
 
-    /** Returns whether this request asks for the newest block only. */
-    @InternalApi
-    public boolean asksForNewest() {
-      return equals(newest(channel));
+    /**
+     * A request for consecutive blocks.
+     *
+     * @param first the number of the first block, unsigned
+     * @param last the number of the last block, unsigned
+     */
+    record Range(ChannelId channel, long first, long last, Content content)
+        implements DeliverRequest {
+      @InternalApi
+      @Override
+      public boolean endsAfter(long blocks) {
+        return first + blocks - 1 == last;
+      }
+
+      @InternalApi
+      @Override
+      public DeliverRequest after(long blocks) {
+        return from(channel, first + blocks, content);
+      }
+    }
+
+    /** A request for the header of the newest block, which shows the orderer's height. */
+    record NewestHeader(ChannelId channel) implements DeliverRequest {
+      @Override
+      public Content content() {
+        return Content.HEADERS;
+      }
+
+      @InternalApi
+      @Override
+      public boolean endsAfter(long blocks) {
+        return blocks == 1;
+      }
+
+      @InternalApi
+      @Override
+      public DeliverRequest after(long blocks) {
+        return this;
+      }
     }
   }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
-import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 
 /**
@@ -21,13 +21,18 @@ public interface OrdererListener {
    * Reports that more bytes of a large block have arrived, as {@link CommListener#receiving} does
    * for a link. Without these reports, an orderer that is sending a large block seems to be silent.
    */
-  default void receiving(long delivery, int bytes) {}
+  void receiving(long delivery, int bytes);
 
   /**
    * Reports that a delivery is about to end because of TLS, like {@link CommListener#tlsFailed}.
    */
-  @InternalApi
-  default void tlsFailed(long delivery, TlsFailure cause) {}
+  void tlsFailed(long delivery, TlsFailure cause);
+
+  /**
+   * Reports what the client has found out by probing a silent connection. The delivery continues in
+   * any case, because an outage may be short. A client that does not probe never calls this method.
+   */
+  void probed(long delivery, Finding finding);
 
   /**
    * Reports that a delivery has ended or failed to start. Called once per delivery, unless the
@@ -36,4 +41,28 @@ public interface OrdererListener {
    * @param detail a one-line description for the log
    */
   void ended(long delivery, DeliveryEnd cause, String detail);
+
+  /** What a client has found out about the orderer of a delivery that is still open. */
+  enum Finding {
+    /**
+     * The endpoint answers neither on the delivery's connection nor on a new one. This finding is
+     * repeated after each attempt to connect.
+     */
+    UNANSWERED,
+    /**
+     * The connection has opened, but the orderer has not answered on it within the connect timeout.
+     * It may hang behind a proxy. This finding holds until {@link #ANSWERED}, or until a block
+     * begins to arrive.
+     */
+    MISSED,
+    /**
+     * The client's check of a quiet connection has been answered. If that answer did not come from
+     * the orderer, the client will report a lost connection as {@code UNREACHABLE}.
+     */
+    ANSWERED;
+
+    /** Describes {@link #MISSED} to operators. */
+    public static final String MISSED_ORDERER =
+        "a connection opens, but the orderer does not answer; it may hang behind a proxy";
+  }
 }

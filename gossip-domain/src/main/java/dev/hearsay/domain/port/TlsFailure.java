@@ -2,10 +2,7 @@
 
 package dev.hearsay.domain.port;
 
-import dev.hearsay.domain.InternalApi;
-
 /** The reason why a TLS connection failed, for diagnostics. */
-@InternalApi
 public enum TlsFailure {
   /** The remote side's certificate was not issued by a CA that this node trusts. */
   UNTRUSTED_CERTIFICATE,

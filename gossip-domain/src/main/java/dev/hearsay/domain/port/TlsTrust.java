@@ -13,6 +13,18 @@ import java.util.List;
  */
 public interface TlsTrust {
 
+  /** The trust of a transport that uses no certificates. */
+  TlsTrust NONE =
+      new TlsTrust() {
+        @Override
+        public void replaceTrusted(List<Bytes> certificates) {}
+
+        @Override
+        public List<Bytes> configured() {
+          return List.of();
+        }
+      };
+
   /**
    * Replaces all trusted certificates, including the configured ones. The change applies to the
    * next link. If the list is empty, no server is trusted.
@@ -27,12 +39,6 @@ public interface TlsTrust {
    * Returns the certificates specified in this transport's settings, in PEM or DER format. The node
    * includes them whenever it replaces the trusted certificates, so that it can reach peers in its
    * own organization even if it has not joined a channel.
-   *
-   * <p><b>A wrapper must forward this method.</b> The default implementation returns no
-   * certificates, so the transport silently stops trusting its configured CAs when the node joins a
-   * channel. {@code TransportContract} detects the omission.
    */
-  default List<Bytes> configured() {
-    return List.of();
-  }
+  List<Bytes> configured();
 }

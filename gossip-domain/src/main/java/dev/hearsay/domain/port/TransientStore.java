@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,10 +24,6 @@ import java.util.stream.Stream;
  *
  * <p>Not promised: that the data belongs to a valid transaction, or that it survives a restart.
  * Each implementation documents whether its data is persistent.
- *
- * <p>A wrapper hides a built-in store's internal capabilities. Each commit then waits for the store
- * even if it is empty, but no data is affected. A wrapper that does not forward {@code purge} keeps
- * purged data until it expires.
  */
 public interface TransientStore extends AutoCloseable {
 
@@ -40,24 +38,14 @@ public interface TransientStore extends AutoCloseable {
    * <p>If there is not enough space, the oldest data is evicted, but only for transactions that are
    * already in a block. If that would not free enough space, nothing is evicted and the new data is
    * rejected.
-   */
-  Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime);
-
-  /**
-   * Stores data as {@link #put(ChannelId, PrivatePayload, Lifetime)} does, but rejects the data if
-   * any key that it writes was purged after the data was endorsed. The data's transaction may be in
-   * a block that precedes the purge, in which case storing the data would bring back the purged
-   * value.
    *
-   * <p><b>A wrapper must forward this method.</b> The default implementation does not perform this
-   * check, and the node logs no warning. {@code TransientStoreContract} detects the omission.
+   * <p>The data is also rejected if any key that it writes was purged after the data was endorsed.
+   * The data's transaction may be in a block that precedes the purge, in which case storing the
+   * data would bring back the purged value.
    *
    * @param writeSets the parser for the data
    */
-  default Outcome put(
-      ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
-    return put(channel, data, lifetime);
-  }
+  Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets);
 
   /**
    * Returns every stored version of the private data that a transaction writes to a collection. The
@@ -101,13 +89,25 @@ public interface TransientStore extends AutoCloseable {
    * included in a later block, its write comes after the purge.
    *
    * @param writeSets the parser that reads the data and removes keys from it
-   * @throws UnsupportedOperationException if this store cannot purge and instead keeps all data
-   *     until the data expires
    */
-  default void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
-    throw new UnsupportedOperationException(
-        getClass().getName()
-            + " cannot purge private data; implement or forward TransientStore.purge");
+  void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets);
+
+  /**
+   * Returns whether the store was empty when it was opened, and has not been asked to store any
+   * data since. A commit then need not wait for the store. Never blocks. The default is false.
+   */
+  @InternalApi
+  default boolean isUnused() {
+    return false;
+  }
+
+  /**
+   * Returns the executor to which the store passes every call, if it has one. Calling the store on
+   * that executor saves two context switches. Its tasks must not wait for anything else.
+   */
+  @InternalApi
+  default Optional<Consumer<Runnable>> executor() {
+    return Optional.empty();
   }
 
   /** Closes the store. Subsequent calls have no effect. */

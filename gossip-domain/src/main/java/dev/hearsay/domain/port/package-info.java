@@ -9,8 +9,7 @@
  *
  * <ul>
  *   <li>Network: {@link dev.hearsay.domain.port.Comm} and {@link dev.hearsay.domain.port.TlsTrust}.
- *   <li>Cryptography: {@link dev.hearsay.domain.port.MessageCryptoService}, through its
- *       subinterface {@link dev.hearsay.domain.port.StrictCryptoService}, as well as {@link
+ *   <li>Cryptography: {@link dev.hearsay.domain.port.MessageCryptoService}, {@link
  *       dev.hearsay.domain.port.SecurityAdvisor} and {@link
  *       dev.hearsay.domain.port.ChannelConfigurations}.
  *   <li>Wire format: {@link dev.hearsay.domain.port.MessageCodec}.
@@ -20,38 +19,26 @@
  *   <li>Events: {@link dev.hearsay.domain.port.GossipMetrics}.
  * </ul>
  *
- * <p>Only the peer uses {@link dev.hearsay.domain.port.Ledger}, {@link
- * dev.hearsay.domain.port.BackfillableLedger}, {@link dev.hearsay.domain.port.BlockFormat}, {@link
- * dev.hearsay.domain.port.OrdererClient} and {@link dev.hearsay.domain.port.TransientStore}. In the
- * source code of {@code peer-application}, the package {@code dev.hearsay.application.peer} lists
- * them with the peer's other ports.
+ * <p>Only the peer uses {@link dev.hearsay.domain.port.LedgerCrypto}, {@link
+ * dev.hearsay.domain.port.Ledger}, {@link dev.hearsay.domain.port.BackfillableLedger}, {@link
+ * dev.hearsay.domain.port.BlockFormat}, {@link dev.hearsay.domain.port.OrdererClient} and {@link
+ * dev.hearsay.domain.port.TransientStore}. In the source code of {@code peer-application}, the
+ * package {@code dev.hearsay.application.peer} lists them with the peer's other ports.
  *
- * <p>To wrap an adapter, extend {@link dev.hearsay.domain.port.ForwardingComm} or {@link
+ * <p>An adapter or a wrapper that compiles is complete: no default method weakens a guarantee. To
+ * change only a few methods, extend {@link dev.hearsay.domain.port.ForwardingComm}, {@link
+ * dev.hearsay.domain.port.ForwardingCommListener} or {@link
  * dev.hearsay.domain.port.ForwardingCryptoService}.
  *
  * <p><b>What your adapter calls.</b> The node implements {@link
  * dev.hearsay.domain.port.CommListener} and {@link dev.hearsay.domain.port.OrdererListener}, and an
- * adapter reports to them. The rest of the API consists of the six roles that make up {@code
+ * adapter reports to them. The rest of the API consists of the four roles that make up {@code
  * MessageCryptoService}, and of the values and exceptions that the ports use.
  *
  * <p><b>Internal.</b> Types and members that are marked {@code InternalApi} can change in any
  * release. The types are the {@link dev.hearsay.domain.port.Compressor} port, {@code
- * AdapterException}, {@code BlockMessages}, {@code CertificateRefusal}, {@code ForwardingMetrics},
- * {@code InlineListener}, {@code ListenerGroup}, {@code Metric} and {@code TlsFailure}, and nested
- * types such as {@code Comm.Resolver}.
- *
- * <p><b>Only for compatibility.</b> The following keep existing adapters working. Do not copy them
- * into a new port:
- *
- * <ul>
- *   <li>The default methods of {@code MessageCryptoService} that disable a {@link
- *       dev.hearsay.domain.port.SecurityCheck}, and {@code DefaultMethodProbe}, which detects them.
- *       Make every method of a new port abstract.
- *   <li>The search for a {@code Comm.Resolver} in the node's {@code TlsTrust}. Make a new
- *       capability a port of its own.
- *   <li>The block number with which an {@code OrdererClient.DeliverRequest} asks for the newest
- *       block. Give a new kind of request its own type.
- * </ul>
+ * AdapterException}, {@code BlockMessages}, {@code CertificateRefusal}, {@code InlineListener} and
+ * {@code ListenerGroup}.
  */
 @NullMarked
 package dev.hearsay.domain.port;

@@ -80,11 +80,6 @@ public final class TransientData {
 
   // ---- adding and finding
 
-  /** Stores private data as specified by {@link dev.hearsay.domain.port.TransientStore#put}. */
-  public Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
-    return put(channel, new TransientEntry(payload, lifetime), Optional.empty());
-  }
-
   /**
    * Stores private data and indexes the keys that it writes, as specified by {@link
    * dev.hearsay.domain.port.TransientStore#put}.

@@ -8,9 +8,6 @@ package dev.hearsay.domain.provider;
  * <p>The adapter receives blocks and the definitions of a channel's organizations in Fabric's
  * formats. For example, {@link dev.hearsay.domain.config.ChannelConfig.Organization#msp} is a
  * serialized {@code MSPConfig}.
- *
- * <p>If a wrapper hides {@code SignatureAlgorithmProvider}, {@code hearsay demo} generates keys for
- * {@link #keyAlgorithm} instead of the provider's own algorithm.
  */
 public interface CryptoProvider extends AdapterProvider<CryptoAdapter> {
 

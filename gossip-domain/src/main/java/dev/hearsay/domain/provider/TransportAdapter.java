@@ -22,6 +22,6 @@ public record TransportAdapter(Comm comm, TlsTrust trust, IntSupplier port) {
 
   /** Creates an adapter for a transport that does not use certificates. */
   public static TransportAdapter withoutTls(Comm comm, IntSupplier port) {
-    return new TransportAdapter(comm, certificates -> {}, port);
+    return new TransportAdapter(comm, TlsTrust.NONE, port);
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
@@ -225,7 +225,7 @@ public final class BlockFixture {
               time.scheduler((timer, now) -> blocks().timer(timer, now)),
               new TestRandomness(name.hashCode()),
               events,
-              InternalSettings.defaults());
+              FeatureSettings.defaults());
       this.responder =
           new StateTransferResponder(
               services,

@@ -6,6 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.testing.FakeCrypto;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -54,6 +56,21 @@ final class ReadersCrypto implements MessageCryptoService {
   @Override
   public Bytes sign(Bytes message) {
     return delegate.sign(message);
+  }
+
+  @Override
+  public BlockLink linkOf(Bytes block) {
+    return BlockLink.UNKNOWN;
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<LedgerCrypto> ledgerCrypto() {
+    return Optional.empty();
   }
 
   @Override

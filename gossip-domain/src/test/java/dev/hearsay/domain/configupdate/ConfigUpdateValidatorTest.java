@@ -11,7 +11,6 @@ import dev.hearsay.domain.config.ConfigElements;
 import dev.hearsay.domain.configupdate.ConfigDecision.Accepted;
 import dev.hearsay.domain.configupdate.ConfigDecision.Ignored;
 import dev.hearsay.domain.configupdate.ConfigDecision.Refused;
-import dev.hearsay.domain.configupdate.ConfigDecision.Unproven;
 import dev.hearsay.domain.configupdate.ListedBlocks.Text;
 import dev.hearsay.domain.configupdate.ListedBlocks.Transaction;
 import dev.hearsay.domain.id.Bytes;
@@ -20,7 +19,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
-import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -239,12 +238,11 @@ class ConfigUpdateValidatorTest {
   // ---- without proof
 
   @Test
-  void withoutRolesANewerConfigurationIsUnproven() {
+  void updateIsRefusedIfTheAdapterCannotIdentifySigners() {
     knowsRoles = false;
-    Transaction next = update("nobody", larger);
 
-    assertThat(validate(next)).isInstanceOf(Unproven.class);
-    assertThat(validate(next).adopted()).contains(next.config());
+    assertThat(validate(update("nobody", larger)))
+        .isEqualTo(new Refused("the crypto adapter cannot identify its signers"));
   }
 
   @ParameterizedTest
@@ -298,10 +296,10 @@ class ConfigUpdateValidatorTest {
     Object crypto =
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
-            new Class<?>[] {MessageCryptoService.class},
+            new Class<?>[] {LedgerCrypto.class},
             (proxy, method, arguments) ->
                 knowsRoles ? Optional.of(signers((List<?>) arguments[1])) : Optional.empty());
-    return new ConfigUpdateValidator(format, (MessageCryptoService) crypto);
+    return new ConfigUpdateValidator(format, (LedgerCrypto) crypto);
   }
 
   private static Signers signers(List<?> signatures) {

@@ -133,4 +133,9 @@ final class ListedBlocks implements BlockFormat {
   public Optional<ConfigTransaction> configTransaction(Bytes block) {
     return Optional.ofNullable(blocks.get(block));
   }
+
+  @Override
+  public Optional<Long> numberOf(Bytes header) {
+    return summarize(header).map(BlockSummary::number);
+  }
 }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -233,5 +234,15 @@ final class FakeNetwork {
 
     @Override
     public void close() {}
+
+    @Override
+    public int maxMessageBytes() {
+      return 100 << 20;
+    }
+
+    @Override
+    public Optional<Resolver> resolver() {
+      return Optional.empty();
+    }
   }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,16 @@ final class RecordingComm implements Comm {
 
   @Override
   public void close() {}
+
+  @Override
+  public int maxMessageBytes() {
+    return 100 << 20;
+  }
+
+  @Override
+  public Optional<Resolver> resolver() {
+    return Optional.empty();
+  }
 
   /** The messages that were written to a link, the handshake first. */
   List<Envelope> written(LinkId link) {

@@ -2,11 +2,11 @@
 package dev.hearsay.domain.delivery;
 
 import static dev.hearsay.domain.delivery.DeliveryFixture.GOOD;
-import static dev.hearsay.domain.port.DeliveryEnd.CONNECTION_LOST;
-import static dev.hearsay.domain.port.DeliveryEnd.UNREACHABLE;
+import static dev.hearsay.domain.event.DeliveryEnd.CONNECTION_LOST;
+import static dev.hearsay.domain.event.DeliveryEnd.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,14 +3,14 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.OrdererListener.Finding;
 import dev.hearsay.domain.testing.TestRandomness;
 import dev.hearsay.domain.testing.VirtualTime;
 import dev.hearsay.domain.time.Now;
@@ -189,7 +189,9 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
   @Override
   public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
     Duration at = Duration.ofNanos(time.now().elapsedNanos()).minus(begin);
-    Request sent = new Request(delivery, orderer.endpoint().host(), request.first(), at);
+    Request sent =
+        new Request(
+            delivery, orderer.endpoint().host(), ((DeliverRequest.Range) request).first(), at);
     if (request.content() == Content.HEADERS) {
       headerRequests.add(sent);
     } else {

@@ -4,8 +4,8 @@ package dev.hearsay.domain.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.testing.TestRandomness;
@@ -51,14 +51,10 @@ final class OrdererWatchTest {
 
     @Override
     public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
-      throw new AssertionError("an open-ended request");
-    }
-
-    @Override
-    public void deliverThrough(long delivery, Orderer orderer, DeliverRequest request, long last) {
+      DeliverRequest.Range range = (DeliverRequest.Range) request;
       assertThat(request.content()).isEqualTo(Content.HEADERS);
-      assertThat(last).isEqualTo(request.first());
-      requests.add(new Request(delivery, orderer.endpoint().host(), last));
+      assertThat(range.last()).isEqualTo(range.first());
+      requests.add(new Request(delivery, orderer.endpoint().host(), range.last()));
       DeliveryEnd fault = faults.get(orderer.endpoint().host());
       if (fault != null) {
         time.after(Duration.ZERO, now -> watch.ended(delivery, fault, now));

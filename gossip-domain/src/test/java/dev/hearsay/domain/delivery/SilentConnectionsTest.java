@@ -105,7 +105,7 @@ class SilentConnectionsTest {
   }
 
   private void download(Link link, long block, long durationMillis) {
-    link.partialBlocks = List.of(new DeliverRequest(ChannelId.of("trade"), block, Content.BLOCKS));
+    link.partialBlocks = List.of(DeliverRequest.from(ChannelId.of("trade"), block, Content.BLOCKS));
     for (long end = millis + durationMillis; millis < end; run(100)) {
       link.readMillis = millis;
     }

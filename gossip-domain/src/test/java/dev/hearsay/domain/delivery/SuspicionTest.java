@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryFixture.Request;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
-import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.event.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererListener.Finding;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.event.GossipEvent;
@@ -101,7 +101,7 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
             (delay, timer) -> time.after(delay, now -> discovery().timer(timer, now)),
             new TestRandomness(7),
             new Events(),
-            InternalSettings.defaults()),
+            FeatureSettings.defaults()),
         this,
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),
@@ -113,17 +113,11 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
   private final class Events implements GossipMetrics {
     @Override
     public void on(GossipEvent event) {
-      events.on(event);
-    }
-
-    @Override
-    public void seedReached(Endpoint seed, GossipEvent.SeedKind kind, PkiId peer) {
-      reachedSeeds.put(seed, peer);
-    }
-
-    @Override
-    public void seedRemoved(Endpoint seed, GossipEvent.SeedKind kind) {
-      removedSeeds.add(seed);
+      switch (event) {
+        case GossipEvent.SeedReached seed -> reachedSeeds.put(seed.endpoint(), seed.peer());
+        case GossipEvent.SeedRemoved seed -> removedSeeds.add(seed.endpoint());
+        default -> events.on(event);
+      }
     }
   }
 

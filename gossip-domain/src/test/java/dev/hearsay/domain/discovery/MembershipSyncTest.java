@@ -5,7 +5,7 @@ import static dev.hearsay.domain.testing.TestIdentities.ORG1;
 import static dev.hearsay.domain.testing.TestIdentities.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.event.GossipEvent.InvisibleAbroad;
+import dev.hearsay.domain.event.GossipEvent.HiddenFromOtherOrgs;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -77,7 +77,7 @@ class MembershipSyncTest {
     hidden.advanceSeconds(10);
 
     assertThat(hidden.sent).isEmpty();
-    assertThat(hidden.events(InvisibleAbroad.class)).hasSize(1);
+    assertThat(hidden.events(HiddenFromOtherOrgs.class)).hasSize(1);
   }
 
   @Test
@@ -87,7 +87,7 @@ class MembershipSyncTest {
     node.advanceSeconds(10);
 
     assertThat(node.sent).isEmpty();
-    assertThat(node.events(InvisibleAbroad.class)).isEmpty();
+    assertThat(node.events(HiddenFromOtherOrgs.class)).isEmpty();
   }
 
   @Test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
@@ -68,7 +68,7 @@ final class TestNode extends PartialMessenger implements IdentityStore, Discover
             (delay, timer) -> network.time.after(delay, now -> discovery().timer(timer, now)),
             randomness.fork("discovery"),
             event -> {},
-            InternalSettings.defaults()),
+            FeatureSettings.defaults()),
         this,
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.identity;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.MembershipView;
@@ -127,7 +127,7 @@ final class CertStoreFixture {
                   time.scheduler((timer, now) -> store().timer(timer, now)),
                   new TestRandomness(nameOf(self).hashCode()),
                   events,
-                  InternalSettings.defaults()),
+                  FeatureSettings.defaults()),
               FakeQueues.verifications(this::verify),
               this,
               mapper);

@@ -3,7 +3,7 @@ package dev.hearsay.domain.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -172,7 +172,7 @@ final class PartsFixture {
       Scheduler<BlockParts.Tick> timers = time.scheduler((tick, now) -> parts().tick(now));
       NodeServices<BlockParts.Tick> services =
           new NodeServices<>(
-              this, messages, timers, new TestRandomness(1), events, InternalSettings.defaults());
+              this, messages, timers, new TestRandomness(1), events, FeatureSettings.defaults());
       this.parts =
           new BlockParts(CHANNEL, MAX_BYTES, MAX_BYTES, budgets, services, this, compression, this);
     }

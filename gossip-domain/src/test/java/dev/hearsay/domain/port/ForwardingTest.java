@@ -13,15 +13,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The base classes for wrappers lose nothing, whatever methods and capabilities a port gains. */
+/** The base classes for wrappers lose nothing, whatever methods a port gains. */
 class ForwardingTest {
 
   private record Call(Method method, List<Object> arguments) {}
@@ -33,6 +31,10 @@ class ForwardingTest {
 
   static List<Method> methodsOfComm() {
     return instanceMethods(Comm.class);
+  }
+
+  static List<Method> methodsOfCommListener() {
+    return instanceMethods(CommListener.class);
   }
 
   static List<Method> methodsOfCrypto() {
@@ -52,41 +54,18 @@ class ForwardingTest {
   }
 
   @ParameterizedTest
+  @MethodSource("methodsOfCommListener")
+  void listenerForwardsTheCallWithItsArguments(Method method) {
+    assertForwards(
+        new ForwardingCommListener((CommListener) recorder(CommListener.class)) {}, method);
+  }
+
+  @ParameterizedTest
   @MethodSource("methodsOfCrypto")
   void cryptoServiceForwardsTheCallWithItsArguments(Method method) {
     var delegate = (MessageCryptoService) recorder(MessageCryptoService.class);
 
     assertForwards(new ForwardingCryptoService(delegate) {}, method);
-  }
-
-  /** A capability is an interface inside the port, with a method {@code find}. */
-  @Test
-  void everyCapabilityOfATransportIsFoundThroughNestedWrappers() throws Exception {
-    Class<?>[] capabilities = Comm.class.getDeclaredClasses();
-    TlsTrust unrelated = certificates -> {};
-
-    assertThat(capabilities).contains(Comm.Resolver.class);
-    for (Class<?> capability : capabilities) {
-      Comm transport = (Comm) recorder(Comm.class, capability);
-      Comm wrapped = new ForwardingComm(new ForwardingComm(transport) {}) {};
-      Method find = capability.getMethod("find", Comm.class, TlsTrust.class);
-
-      assertThat(((Optional<?>) find.invoke(null, wrapped, unrelated)).orElseThrow())
-          .isSameAs(transport);
-    }
-  }
-
-  @Test
-  void wrapperDoesNotInventACapability() {
-    Comm wrapped = new ForwardingComm((Comm) recorder(Comm.class)) {};
-
-    assertThat(Comm.Resolver.find(wrapped, certificates -> {})).isEmpty();
-  }
-
-  @Test
-  void cryptoServiceHasNoCapabilityThatAWrapperCouldHide() {
-    assertThat(MessageCryptoService.class.getDeclaredClasses())
-        .noneMatch(type -> type.isInterface() && !type.isSealed());
   }
 
   private Object recorder(Class<?>... types) {
@@ -117,8 +96,10 @@ class ForwardingTest {
             (long) position,
             Bytes.class,
             Bytes.utf8("" + position),
+            boolean.class,
+            true,
             String.class,
-            "text",
+            "text " + position,
             ChannelId.class,
             ChannelId.of("trade"))
         .get(type);

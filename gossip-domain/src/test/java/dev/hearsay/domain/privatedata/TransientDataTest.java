@@ -87,13 +87,13 @@ class TransientDataTest {
   /** Adds, prolongs, finds in blocks, and removes, both at the end and for space. */
   private static void use(TransientData store) {
     for (int i = 0; i < 4; i++) {
-      store.put(CHANNEL, payload("tx" + i, "a"), new Lifetime(20, 5));
-      store.put(CHANNEL, payload("tx" + i, "b"), new Lifetime(20 + i, 0));
+      store.put(CHANNEL, payload("tx" + i, "a"), new Lifetime(20, 5), new OneKey());
+      store.put(CHANNEL, payload("tx" + i, "b"), new Lifetime(20 + i, 0), new OneKey());
     }
-    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(30, 5));
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(30, 5), new OneKey());
     store.committed(CHANNEL, 10, List.of("tx0", "other", "tx1"));
     store.committed(CHANNEL, 11, List.of("tx2"));
-    store.put(CHANNEL, payload("tx5", "a"), new Lifetime(40, 0));
+    store.put(CHANNEL, payload("tx5", "a"), new Lifetime(40, 0), new OneKey());
     store.committed(CHANNEL, 22, List.of());
   }
 
@@ -134,7 +134,7 @@ class TransientDataTest {
   void repairRestoresMissingIndexRecordsAndRemovesStaleOnes() {
     TransientData store = new TransientData(data, index, MAX_BYTES, () -> saves++);
     store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey());
-    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0));
+    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0), new TooManyKeys());
     store.committed(CHANNEL, 10, List.of("tx1"));
     store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
     assertThat(saves).as("two purged names and two changed entries").isEqualTo(4);
@@ -179,7 +179,7 @@ class TransientDataTest {
   @Test
   void fullStoreWhoseIndexListsMissingDataFailsInsteadOfLooping() {
     TransientData store = new TransientData(data, index, MAX_BYTES);
-    store.put(CHANNEL, payload("lost", "a"), new Lifetime(LAST_BLOCK, 0));
+    store.put(CHANNEL, payload("lost", "a"), new Lifetime(LAST_BLOCK, 0), new OneKey());
     store.committed(CHANNEL, 1, List.of("lost"));
     data.values.clear();
 
@@ -224,7 +224,7 @@ class TransientDataTest {
   @Test
   void keysThatDataWriteCountTowardTheSizeUntilTheyArePurged() {
     TransientData store = new TransientData(data, index, MAX_BYTES);
-    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0));
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new TooManyKeys());
     long withoutKey = store.bytes();
     store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0), new OneKey());
     assertThat(store.bytes()).isEqualTo(2 * withoutKey + 256);
@@ -238,19 +238,19 @@ class TransientDataTest {
   @Test
   void dataThatFillTheStoreExactlyAreKeptWithoutRemovingOthers() {
     TransientData probe = new TransientData(new SavedTable<>(), new SavedTable<>(), MAX_BYTES);
-    probe.put(CHANNEL, payload("tx0", "a"), new Lifetime(20, 0));
+    probe.put(CHANNEL, payload("tx0", "a"), new Lifetime(20, 0), new OneKey());
     TransientData store = new TransientData(data, index, 3 * probe.bytes());
-    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0));
-    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0));
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey());
+    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0), new OneKey());
     store.committed(CHANNEL, 10, List.of("tx1"));
 
-    store.put(CHANNEL, payload("tx3", "a"), new Lifetime(20, 0));
+    store.put(CHANNEL, payload("tx3", "a"), new Lifetime(20, 0), new OneKey());
     assertThat(store.txIdAt(CHANNEL, 10, 0)).contains("tx1");
 
-    assertThat(store.put(CHANNEL, payload("tx4", "a"), new Lifetime(20, 0)))
+    assertThat(store.put(CHANNEL, payload("tx4", "a"), new Lifetime(20, 0), new OneKey()))
         .isEqualTo(new Outcome.Kept());
     assertThat(store.txIdAt(CHANNEL, 10, 0)).isEmpty();
-    assertThat(store.put(CHANNEL, payload("tx5", "a"), new Lifetime(20, 0)))
+    assertThat(store.put(CHANNEL, payload("tx5", "a"), new Lifetime(20, 0), new OneKey()))
         .isInstanceOf(Outcome.Refused.class);
     assertThat(store.bytes()).isEqualTo(3 * probe.bytes());
   }
@@ -309,7 +309,7 @@ class TransientDataTest {
   @Test
   void dataOfAnEarlierVersionArePurged() {
     TransientData earlier = new TransientData(data, index, MAX_BYTES);
-    earlier.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0));
+    earlier.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey());
     earlier.committed(CHANNEL, 10, List.of("tx1"));
     earlier.seal();
     index.values.keySet().removeIf(key -> key.startsWith("written"));
@@ -326,7 +326,15 @@ class TransientDataTest {
   }
 
   /** Private data that write one key, unless they are empty. */
-  private static final class OneKey implements WriteSets {
+  /** Data with more keys than the store indexes. */
+  private static final class TooManyKeys extends OneKey {
+    @Override
+    public Stream<Bytes> keyHashes(Bytes rwset) {
+      return Stream.generate(() -> Bytes.utf8("key"));
+    }
+  }
+
+  private static class OneKey implements WriteSets {
     @Override
     public List<Purge> purges(Bytes block) {
       return List.of();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Reachable;
@@ -120,7 +120,7 @@ final class PullFixture {
                   time.scheduler((timer, now) -> engine().timer(timer, now)),
                   new TestRandomness(name.hashCode()),
                   events,
-                  InternalSettings.defaults()));
+                  FeatureSettings.defaults()));
     }
 
     private PullEngine engine() {

@@ -8,6 +8,8 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import java.time.Instant;
@@ -96,6 +98,16 @@ public final class FakeCrypto implements MessageCryptoService {
       throw new SigningException("the key is locked", new IllegalStateException("locked"));
     }
     return signature(self.pkiId(), message);
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<LedgerCrypto> ledgerCrypto() {
+    return Optional.empty();
   }
 
   @Override

@@ -7,6 +7,8 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -45,6 +47,21 @@ final class CountingCrypto implements MessageCryptoService {
     }
     signed++;
     return GOOD;
+  }
+
+  @Override
+  public BlockLink linkOf(Bytes block) {
+    return BlockLink.UNKNOWN;
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<LedgerCrypto> ledgerCrypto() {
+    return Optional.empty();
   }
 
   @Override

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap;
 
 import dev.hearsay.bootstrap.compatibility.Promises;
 import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.metrics.MetricsEndpoint;
@@ -33,7 +34,7 @@ class MetricNamesTest {
   void everyPromisedSeriesIsServedWithItsLabels() throws IOException, InterruptedException {
     PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
     GossipEvents.everyKind().forEach(metrics::on);
-    metrics.fetching(ChannelId.of("mychannel"), Endpoint.NONE, Instant.EPOCH);
+    metrics.on(new GossipEvent.Fetching(ChannelId.of("mychannel"), Endpoint.NONE, Instant.EPOCH));
     metrics.onStalls(List.of(new Stall(null, 0, Stall.Cause.JOIN_BLOCK_UNUSABLE, "")));
     SortedMap<String, String> series = new TreeMap<>();
     for (MatchResult found : SERIES.matcher(scrape(metrics)).results().toList()) {

@@ -13,6 +13,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.recording.Recorder;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
@@ -26,6 +27,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
@@ -157,9 +159,15 @@ class ResultJsonTest {
             crypto,
             crypto,
             crypto,
-            certificates -> {},
+            TlsTrust.NONE,
             listener);
     SelfDescription self = new SelfDescription(Endpoint.NONE, endpoint, Bytes.EMPTY, crypto.self());
-    return RunningNode.start(NodeSettings.defaults().faster(10), self, ports, runtime, maker);
+    return RunningNode.launch(
+        NodeSettings.defaults().faster(10),
+        self,
+        ports,
+        runtime,
+        maker,
+        LoopPorts.defaults(runtime));
   }
 }

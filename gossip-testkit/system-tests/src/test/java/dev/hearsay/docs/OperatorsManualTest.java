@@ -13,7 +13,7 @@ import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.metrics.CertificateMetrics;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -123,9 +123,9 @@ class OperatorsManualTest {
       log.on(new GossipEvent.ChannelConfigured(ChannelId.of("mychannel"), 0));
       log.on(event);
       if (event instanceof GossipEvent.SeedUnavailable seed) {
-        log.seedReached(seed.endpoint(), seed.kind(), GossipEvents.peer(1));
+        log.on(new GossipEvent.SeedReached(seed.endpoint(), seed.kind(), GossipEvents.peer(1)));
         log.on(seed);
-        log.seedRemoved(seed.endpoint(), GossipEvent.SeedKind.ANCHOR);
+        log.on(new GossipEvent.SeedRemoved(seed.endpoint(), GossipEvent.SeedKind.ANCHOR));
       }
       return lines.lines();
     }
@@ -210,7 +210,7 @@ class OperatorsManualTest {
         () -> Map.of("enrollment", new Validity("", Instant.EPOCH, Instant.EPOCH)));
     ChannelId channel = ChannelId.of("mychannel");
     metrics.on(new GossipEvent.ChannelConfigured(channel, 0));
-    metrics.fetching(channel, Endpoint.NONE, Instant.EPOCH);
+    metrics.on(new GossipEvent.Fetching(channel, Endpoint.NONE, Instant.EPOCH));
     metrics.onStalls(List.of(new Stall(null, 0, Stall.Cause.JOIN_BLOCK_UNUSABLE, "")));
     return metrics.registry().scrape().stream().map(OperatorsManualTest::describe).toList();
   }

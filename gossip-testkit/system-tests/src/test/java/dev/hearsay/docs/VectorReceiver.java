@@ -25,6 +25,7 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.ProtobufCodec;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -82,7 +84,7 @@ final class VectorReceiver {
                 crypto.service(),
                 crypto.advisor(),
                 crypto.channels(),
-                certificates -> {},
+                TlsTrust.NONE,
                 events),
             new NodeEnvironment(
                 (lane, job) -> schedule(Duration.ZERO, job),
@@ -205,5 +207,15 @@ final class VectorReceiver {
 
     @Override
     public void close() {}
+
+    @Override
+    public int maxMessageBytes() {
+      return 100 << 20;
+    }
+
+    @Override
+    public Optional<Resolver> resolver() {
+      return Optional.empty();
+    }
   }
 }

@@ -13,6 +13,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -203,11 +204,11 @@ final class BlockLogOrigin {
       return true; // Joining the channel will fail and report the reason.
     }
     try {
-      crypto.service().verifyPast(channel.config(), number);
+      LedgerCrypto.of(crypto.service()).verifyPast(channel.config(), number);
       return crypto.service().verifyBlock(channel.channel(), number, block)
           instanceof BlockVerdict.Valid;
     } finally {
-      crypto.service().verifyPresent(channel.channel());
+      LedgerCrypto.of(crypto.service()).verifyPresent(channel.channel());
       crypto.channels().forget(channel.channel());
     }
   }

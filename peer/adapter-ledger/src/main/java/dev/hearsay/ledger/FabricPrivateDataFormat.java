@@ -26,7 +26,7 @@ public final class FabricPrivateDataFormat implements PrivateDataFormat {
   }
 
   @Override
-  public Optional<WriteSets> writeSets() {
-    return Optional.of(new FabricWriteSets());
+  public WriteSets writeSets() {
+    return new FabricWriteSets();
   }
 }

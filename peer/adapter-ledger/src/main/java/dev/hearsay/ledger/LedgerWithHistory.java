@@ -2,25 +2,20 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.BlockLogReadException;
-import dev.hearsay.application.commit.AppendedBlocks;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Ledger;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.OptionalLong;
 
 /**
  * Makes a ledger backfillable by keeping its older blocks in a {@link HistoryLog}. The two files
  * are independent, so backfilling never delays an append, and versions of Hearsay that do not
  * backfill can still open the ledger.
  */
-final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
-
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+final class LedgerWithHistory implements BackfillableLedger {
 
   /** The next start discards a damaged history, wherever the block log is. */
   private static final String HISTORY_REPAIR =
@@ -30,9 +25,6 @@ final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
   private final String repair;
   private final Ledger recent;
   private final HistoryLog history;
-
-  /** False once a caller has used the methods for backfill, or has been warned. */
-  private final AtomicBoolean mayBeWrapped = new AtomicBoolean(true);
 
   /**
    * Combines two open logs.
@@ -53,19 +45,19 @@ final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
   }
 
   @Override
-  public long firstAppended() {
-    return recent.first();
+  public OptionalLong firstAppended() {
+    return OptionalLong.of(recent.first());
   }
 
   @Override
   public boolean prepend(long number, Bytes block) {
-    mayBeWrapped.set(false);
+
     return history.prepend(recent.first(), number, block);
   }
 
   @Override
   public long firstVerified() {
-    mayBeWrapped.set(false);
+
     return history.firstVerified(recent.first());
   }
 
@@ -99,28 +91,8 @@ final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
 
   @Override
   public Optional<Bytes> configuration() {
-    if (mayBeWrapped.getAndSet(false)) {
-      warnIfUnverified();
-    }
-    return recent.configuration();
-  }
 
-  /**
-   * A node that opens a ledger calls {@link #firstVerified} before {@link #configuration}. If a
-   * wrapper hides the former, the node treats all blocks as verified.
-   */
-  private void warnIfUnverified() {
-    long first = first();
-    long verified = firstVerified();
-    if (first != verified) {
-      LOG.warn(
-          "{}: blocks {} to {} are served although their signatures are not verified, because the"
-              + " ledger is wrapped; make the wrapper implement BackfillableLedger and forward all"
-              + " of its methods, including firstVerified",
-          name,
-          Long.toUnsignedString(first),
-          Long.toUnsignedString(verified - 1));
-    }
+    return recent.configuration();
   }
 
   @Override

@@ -5,8 +5,6 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
-import dev.hearsay.domain.privatedata.UsageTracking;
-import dev.hearsay.platform.ThreadConfined;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.io.IOException;
@@ -18,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * uses it is interrupted. MVStore's automatic commits could split an update, and are disabled. To
  * limit memory use, a large expiration takes several consistent commits.
  */
-public final class MvTransientStore implements TransientStore, ThreadConfined, UsageTracking {
+public final class MvTransientStore implements TransientStore {
 
   /** The maximum number of calls saved in one commit. */
   private static final int MAX_BATCH = 1_000;
@@ -126,20 +123,14 @@ public final class MvTransientStore implements TransientStore, ThreadConfined, U
 
   @InternalApi
   @Override
-  public Executor executor() {
-    return thread;
+  public Optional<Consumer<Runnable>> executor() {
+    return Optional.of(thread::execute);
   }
 
   @InternalApi
   @Override
   public boolean isUnused() {
     return wasOpenedEmpty && !wasOfferedData;
-  }
-
-  @Override
-  public Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
-    wasOfferedData = true;
-    return call(file -> file.data().put(channel, payload, lifetime));
   }
 
   @Override

@@ -70,7 +70,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
   @Test
   void dataAndBlocksAreThereAfterARestart() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
       store.committed(CHANNEL, 7, List.of("tx1"));
     }
     try (TransientStore store = open(SPACE)) {
@@ -85,7 +85,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
       store.committed(CHANNEL, 7, List.of("tx0"));
       assertThat(store.isUnused()).isTrue();
 
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
       assertThat(store.isUnused()).isFalse();
     }
     try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
@@ -96,9 +96,10 @@ final class MvTransientStoreTest extends TransientStoreContract {
   @Test
   void callOnTheStoresOwnThreadIsSavedWithoutWaitingForThatThread() throws Exception {
     try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
       CompletableFuture.runAsync(
-              () -> store.committed(CHANNEL, 7, List.of("tx1")), store.executor())
+              () -> store.committed(CHANNEL, 7, List.of("tx1")),
+              store.executor().orElseThrow()::accept)
           .get();
     }
 
@@ -156,7 +157,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
     public static void main(String[] file) {
       try (TransientStore store = MvTransientStore.open(Path.of(file[0]), 1L << 30)) {
         for (int i = 0; ; i++) {
-          store.put(CHANNEL, data("tx" + i, "secrets", 5, 1_000), LONG);
+          store.put(CHANNEL, data("tx" + i, "secrets", 5, 1_000), LONG, WRITES);
           store.committed(CHANNEL, i, List.of("tx" + i));
           System.out.println("tx" + i);
         }
@@ -178,7 +179,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
         assertThat(find(store, "tx" + i, "secrets")).hasSize(1);
         assertThat(store.txIdAt(CHANNEL, i, 0)).contains("tx" + i);
       }
-      assertThat(store.put(CHANNEL, data("next", "secrets", 5, 1_000), LONG))
+      assertThat(store.put(CHANNEL, data("next", "secrets", 5, 1_000), LONG, WRITES))
           .isEqualTo(new Outcome.Kept());
     }
   }
@@ -226,7 +227,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
   void aFileThatIsOpenAlreadyIsNamed() {
     try (TransientStore store = open(SPACE)) {
       assertCannotOpen("another node has it open");
-      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG))
+      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES))
           .isEqualTo(new Outcome.Kept());
     }
   }
@@ -251,7 +252,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
     for (String before : List.of("contract", "secrets")) {
       Files.deleteIfExists(file());
       try (TransientStore store = open(SPACE)) {
-        store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+        store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
       }
       byte[] content = Files.readAllBytes(file());
       int text = new String(content, ISO_8859_1).lastIndexOf(before);
@@ -272,7 +273,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
   @Test
   void aWrongKeyCountCostsNoMemory() throws IOException {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
     }
     byte[] content = Files.readAllBytes(file());
     String key = "contract\0" + "0000000000000003" + "tx1";
@@ -313,7 +314,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
       assertThatThrownBy(() -> find(second, "tx1", "secrets"))
           .isInstanceOf(UncheckedIOException.class);
       assertThat(failures).singleElement().asString().contains("another node has it open");
-      first.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      first.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
       first.close();
 
       await()
@@ -349,7 +350,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
     try (TransientStore store = open(100_000_000)) {
       // more than is cached, so that it must be read from the file
       for (int i = 0; i < 8; i++) {
-        store.put(CHANNEL, data("tx" + i, "secrets", 5, 2_000_000), LONG);
+        store.put(CHANNEL, data("tx" + i, "secrets", 5, 2_000_000), LONG, WRITES);
       }
       try (RandomAccessFile raw = new RandomAccessFile(file().toFile(), "rw")) {
         raw.setLength(0);
@@ -362,7 +363,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
               })
           .isInstanceOf(UncheckedIOException.class)
           .hasMessageContaining(file().toString());
-      assertThat(store.put(CHANNEL, data("new", "secrets", 5, 100), LONG))
+      assertThat(store.put(CHANNEL, data("new", "secrets", 5, 100), LONG, WRITES))
           .isEqualTo(new Outcome.Kept());
       assertThat(find(store, "new", "secrets")).hasSize(1);
     }
@@ -372,7 +373,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
   void nothingIsSavedOfAChangeThatIsNotComplete() {
     StoreFile unfinished = open(file());
     for (int i = 0; i < 100; i++) {
-      unfinished.data().put(CHANNEL, data("tx" + i, "secrets", 5, 500_000), LONG);
+      unfinished.data().put(CHANNEL, data("tx" + i, "secrets", 5, 500_000), LONG, WRITES);
     }
     unfinished.abandon();
 
@@ -455,7 +456,8 @@ final class MvTransientStoreTest extends TransientStoreContract {
     try (TransientStore store = open(4_000_000)) {
       for (int block = 0; block < 100; block++) {
         String txId = "tx" + block;
-        store.put(CHANNEL, data(txId, "secrets", block, 500_000), new Lifetime(block + 5, 0));
+        store.put(
+            CHANNEL, data(txId, "secrets", block, 500_000), new Lifetime(block + 5, 0), WRITES);
         store.committed(CHANNEL, block, List.of(txId));
         largest = Math.max(largest, Files.size(file()));
       }

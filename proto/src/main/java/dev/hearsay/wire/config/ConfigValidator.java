@@ -4,6 +4,7 @@ package dev.hearsay.wire.config;
 import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
 
@@ -19,9 +20,13 @@ import java.util.Optional;
 public final class ConfigValidator {
   private final ConfigUpdateValidator rules;
 
-  /** Creates a validator that verifies signatures with {@code crypto}. */
+  /**
+   * Creates a validator that verifies signatures with {@code crypto}.
+   *
+   * @throws IllegalArgumentException if the service has no {@link LedgerCrypto}
+   */
   public ConfigValidator(MessageCryptoService crypto) {
-    this.rules = new ConfigUpdateValidator(new FabricBlockFormat(), crypto);
+    this.rules = new ConfigUpdateValidator(new FabricBlockFormat(), LedgerCrypto.of(crypto));
   }
 
   /**
@@ -48,8 +53,6 @@ public final class ConfigValidator {
   private static ConfigVerdict verdict(ConfigDecision decision) {
     return switch (decision) {
       case ConfigDecision.Accepted(var config) -> new ConfigVerdict.Accepted(config);
-      case ConfigDecision.Unproven(var config, var reason) ->
-          new ConfigVerdict.Unproven(config, reason);
       case ConfigDecision.Ignored(var reason) -> new ConfigVerdict.Ignored(reason);
       case ConfigDecision.Refused(var reason) -> new ConfigVerdict.Refused(reason);
     };

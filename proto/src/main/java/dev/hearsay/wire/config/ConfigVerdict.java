@@ -13,14 +13,6 @@ public sealed interface ConfigVerdict {
   record Accepted(ChannelConfig config) implements ConfigVerdict {}
 
   /**
-   * The configuration is well-formed and the orderers signed it, but there is no way to tell
-   * whether the administrators approved it.
-   *
-   * @param reason why their approval cannot be verified
-   */
-  record Unproven(ChannelConfig config, String reason) implements ConfigVerdict {}
-
-  /**
    * The transaction is invalid. The block is still part of the ledger, but the current
    * configuration remains in effect.
    */

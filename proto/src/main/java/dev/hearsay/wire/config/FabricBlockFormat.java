@@ -2,7 +2,6 @@
 package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.id.Bytes;
@@ -11,7 +10,7 @@ import dev.hearsay.wire.SerializedBlocks;
 import java.util.Optional;
 
 /** The block format adapter for Fabric's protobuf blocks. */
-public final class FabricBlockFormat implements BlockFormat, BlockFormat.Headers {
+public final class FabricBlockFormat implements BlockFormat {
 
   @Override
   public Optional<BlockSummary> summarize(Bytes block) {
@@ -22,7 +21,6 @@ public final class FabricBlockFormat implements BlockFormat, BlockFormat.Headers
     }
   }
 
-  @InternalApi
   @Override
   public Optional<Long> numberOf(Bytes header) {
     try {

@@ -52,7 +52,7 @@ final class FabricBlockFormatTest extends BlockFormatContract {
   @Test
   void numberIsReadFromABlockWithoutTransactions() {
     Block header = Block.newBuilder().setHeader(BlockHeader.newBuilder().setNumber(600)).build();
-    BlockFormat.Headers headers = BlockFormat.Headers.of(format());
+    BlockFormat headers = format();
 
     assertThat(headers.numberOf(Bytes.wrap(header.toByteArray()))).contains(600L);
     assertThat(headers.numberOf(Bytes.EMPTY)).isEmpty();

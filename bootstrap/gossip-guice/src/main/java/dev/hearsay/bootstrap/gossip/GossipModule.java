@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Module;
-import com.google.inject.Provides;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.NodeRuntime;
@@ -27,6 +26,7 @@ import dev.hearsay.metrics.PrometheusGossipMetrics;
 import io.grpc.ServerBuilder;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +42,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>To replace an adapter, bind {@link TransportAdapter} or {@link CryptoAdapter} with {@code
  * Modules.override}. The replaced adapter is never created. The new adapter can inject {@link
- * ConfiguredNode} for the node's files and listen address. To wrap a default adapter, override one
- * of its ports, and inject {@link GrpcComm}, {@link BcCrypto} or {@link PrometheusGossipMetrics}.
+ * ConfiguredNode} for the node's files and listen address. To add behavior to whichever adapter is
+ * bound, call {@link #wrap}. A binding of a single port can also inject {@link GrpcComm}, {@link
+ * BcCrypto} or {@link PrometheusGossipMetrics}, but the node does not start if that would bring
+ * back a replaced adapter.
  *
  * <p>These bindings can be overridden too: {@link NodeSettings}, {@link CryptoSettings}, {@link
  * TlsCredentials}, {@link TransportSecurity}, {@link Listen}, {@link GrpcSettings}, {@link
@@ -105,6 +107,12 @@ public final class GossipModule extends AbstractModule {
     return this;
   }
 
+  /** Puts a wrapper in front of a port's adapter; see {@link ServiceModule#wrap}. */
+  public <T> GossipModule wrap(Class<T> port, UnaryOperator<T> wrapper) {
+    service.wrap(port, wrapper);
+    return this;
+  }
+
   /**
    * Sets the address that the node listens on, which is never advertised. By default, the node
    * listens on the endpoint's port on all interfaces, or only on the loopback interface if the
@@ -150,28 +158,11 @@ public final class GossipModule extends AbstractModule {
   }
 
   /**
-   * Returns an override that binds {@link TransportAdapter} and its ports to a provider's
-   * transport, such as {@code new TcpTransport()}. The node's endpoint must have a port other than
-   * 0.
+   * Returns an override that binds {@link TransportAdapter} to a provider's transport, such as
+   * {@code new TcpTransport()}. The node's endpoint must have a port other than 0.
    */
   public static Module transport(TransportProvider provider) {
-    return new AbstractModule() {
-      @Override
-      protected void configure() {
-        install(new TransportPortsModule());
-      }
-
-      @Provides
-      @LazySingleton
-      TransportAdapter adapter(ConfiguredNode node, Listen server, NodeResources resources) {
-        checkState(
-            server instanceof Listen.OwnServer, "do not pass a gRPC server to another transport");
-        TransportAdapter created = provider.create(node);
-        // A wrapper around the transport may fail before the node owns either of them.
-        var ignored = resources.add(created::comm);
-        return created;
-      }
-    };
+    return new TransportProviderModule(provider);
   }
 
   @Override

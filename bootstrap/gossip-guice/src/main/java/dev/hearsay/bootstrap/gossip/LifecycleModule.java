@@ -22,5 +22,6 @@ public final class LifecycleModule extends AbstractModule {
   protected void configure() {
     bindScope(LazySingleton.class, LAZY_SINGLETON);
     bind(NodeResources.class).in(Singleton.class);
+    bind(ReplacedAdapters.class);
   }
 }

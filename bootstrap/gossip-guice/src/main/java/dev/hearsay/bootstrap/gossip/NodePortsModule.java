@@ -3,8 +3,11 @@ package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Binder;
+import com.google.inject.Key;
 import com.google.inject.Provides;
+import com.google.inject.TypeLiteral;
 import com.google.inject.multibindings.Multibinder;
+import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.loop.SecureRandomness;
 import dev.hearsay.application.node.NodePorts;
@@ -22,9 +25,12 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.wire.ProtobufCodec;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
 
 /**
  * Collects the ports into the records that the hexagon takes, and binds the ports whose default
@@ -38,9 +44,26 @@ public final class NodePortsModule extends AbstractModule {
     return Multibinder.newSetBinder(binder, GossipMetrics.class).permitDuplicates();
   }
 
+  /**
+   * Returns the binder for the logger of the node's events, which is named after the node by
+   * default.
+   */
+  public static OptionalBinder<Logger> logger(Binder binder) {
+    return OptionalBinder.newOptionalBinder(binder, Key.get(Logger.class, ForNode.class));
+  }
+
+  /** Returns the binder for the wrappers, of which the last one is the outermost. */
+  static Multibinder<NodePorts.Wrapper<?>> wrappers(Binder binder) {
+    return Multibinder.newSetBinder(binder, new TypeLiteral<NodePorts.Wrapper<?>>() {})
+        .permitDuplicates();
+  }
+
   @Override
   protected void configure() {
     listeners(binder());
+    logger(binder());
+    wrappers(binder());
+    OptionalBinder.newOptionalBinder(binder(), StrategyProvider.class);
     bind(MessageCodec.class).toInstance(new ProtobufCodec());
     bind(Compressor.class).toInstance(new Deflate());
     bind(SchedulerFactory.class).toInstance(NodeInbox::timers);
@@ -63,15 +86,39 @@ public final class NodePortsModule extends AbstractModule {
   /** The transport comes first, so that bad TLS files are reported without waiting for an HSM. */
   @Provides
   @LazySingleton
-  NodePorts ports(
+  @ForNode
+  NodePorts adapters(
       @ForNode Comm comm,
       TlsTrust tls,
       MessageCodec codec,
       MessageCryptoService crypto,
       SecurityAdvisor advisor,
       ChannelConfigurations channels,
-      GossipMetrics metrics) {
-    return new NodePorts(comm, codec, crypto, advisor, channels, tls, metrics);
+      GossipMetrics metrics,
+      Compressor compressor,
+      Optional<StrategyProvider> strategy,
+      @ForNode Optional<Logger> logger) {
+    return new NodePorts(
+        comm,
+        codec,
+        crypto,
+        advisor,
+        channels,
+        tls,
+        metrics,
+        compressor,
+        strategy.orElse(null),
+        logger.orElse(null));
+  }
+
+  @Provides
+  @LazySingleton
+  NodePorts wrapped(@ForNode NodePorts adapters, Set<NodePorts.Wrapper<?>> wrappers) {
+    NodePorts ports = adapters;
+    for (NodePorts.Wrapper<?> wrapper : wrappers) {
+      ports = wrapper.apply(ports);
+    }
+    return ports;
   }
 
   @Provides

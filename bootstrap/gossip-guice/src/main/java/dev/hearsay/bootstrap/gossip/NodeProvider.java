@@ -3,8 +3,7 @@ package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.Inject;
 import com.google.inject.Provider;
-import dev.hearsay.application.node.BuiltInMaker;
-import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
@@ -14,7 +13,6 @@ import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.Compressor;
 import java.util.List;
 import java.util.Set;
 
@@ -28,8 +26,6 @@ final class NodeProvider implements Provider<GossipService> {
       SelfDescription self,
       NodeSettings settings,
       NodeRuntime runtime,
-      NodeMaker maker,
-      Compressor compressor,
       LoopPorts loop,
       @ForNode Set<Runnable> beforeStart) {
     @Inject
@@ -69,10 +65,9 @@ final class NodeProvider implements Provider<GossipService> {
   }
 
   private RunningNode start(Parts from) {
-    check.report(from.ports(), from.compressor(), from.loop());
+    check.report(from.ports(), from.loop());
     from.beforeStart().forEach(Runnable::run);
-    NodeMaker maker = BuiltInMaker.withCompressor(from.maker(), from.compressor());
-    return RunningNode.start(
-        from.settings(), from.self(), from.ports(), from.runtime(), maker, from.loop());
+    return RunningNode.launch(
+        from.settings(), from.self(), from.ports(), from.runtime(), GossipNode::new, from.loop());
   }
 }

@@ -6,10 +6,7 @@ import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
-import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.application.node.BuiltInMaker;
-import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.AdvertisedEndpoints;
@@ -22,12 +19,14 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
-import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.domain.provider.TransportProvider;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +46,11 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Each injector has one node, which starts when it is first injected. To wrap or replace a
- * single port, bind the port with {@code Modules.override}. An override of {@link GossipMetrics}
- * replaces all listeners. An adapter that calls the node must inject a {@code
- * Provider<GossipService>}. At startup, the node logs the class behind each port.
+ * <p>Each injector has one node, which starts when it is first injected. To add behavior to an
+ * adapter, call {@link #wrap}. To replace a single port, bind the port with {@code
+ * Modules.override}. An override of {@link GossipMetrics} replaces all listeners. An adapter that
+ * calls the node must inject a {@code Provider<GossipService>}. At startup, the node logs the class
+ * behind each port.
  *
  * <p>Closing the node, or a failed start, closes the transport and the threads that the module has
  * created. Nothing else that the application binds is closed, so nodes can share a {@link
@@ -67,7 +67,12 @@ public final class ServiceModule extends AbstractModule {
   private final List<Endpoint> bootstrap = new ArrayList<>();
   private final List<GossipMetrics> listeners = new ArrayList<>();
   private NodeSettings settings = NodeSettings.defaults();
+  private final List<NodePorts.Wrapper<?>> wrappers = new ArrayList<>();
   private @Nullable Endpoint externalEndpoint;
+  private @Nullable TransportProvider transport;
+  private @Nullable ListenAddress listen;
+  private @Nullable TlsCredentials tls;
+  private boolean hasChosenTls;
 
   /**
    * Creates the module for one node.
@@ -117,6 +122,60 @@ public final class ServiceModule extends AbstractModule {
     return this;
   }
 
+  /**
+   * Puts a wrapper between the node and whichever adapter is bound to a port, as {@link
+   * NodePorts#wrap} describes. If a port has several wrappers, the node calls the last one first.
+   */
+  public <T> ServiceModule wrap(Class<T> port, UnaryOperator<T> wrapper) {
+    wrappers.add(new NodePorts.Wrapper<>(port, wrapper));
+    return this;
+  }
+
+  /**
+   * Binds {@link TransportAdapter} to a provider's transport, such as {@code new TcpTransport()}.
+   * Also call {@link #tls} or {@link #withoutTls}. The endpoint must have a port other than 0.
+   */
+  public ServiceModule transport(TransportProvider provider) {
+    transport = Objects.requireNonNull(provider, "provider");
+    return this;
+  }
+
+  /**
+   * Sets the TLS files of a provider's {@link #transport}, which must be in PEM format.
+   *
+   * @param certificate the certificate to present to clients and servers
+   * @param key the certificate's private key
+   * @param authorities the CA certificates of the local organization; the CAs of other
+   *     organizations come from the channel configurations
+   */
+  public ServiceModule tls(Path certificate, Path key, Path... authorities) {
+    tls = new TlsCredentials(certificate, key, certificate, key, List.of(authorities));
+    hasChosenTls = true;
+    return this;
+  }
+
+  /**
+   * Disables TLS for a provider's {@link #transport}. All nodes in the network must do the same.
+   */
+  public ServiceModule withoutTls() {
+    tls = null;
+    hasChosenTls = true;
+    return this;
+  }
+
+  /**
+   * Sets the address on which a provider's {@link #transport} listens. By default, it listens on
+   * the endpoint's port on all interfaces, or only on the loopback interface if the endpoint's host
+   * is {@code localhost} or a loopback address.
+   *
+   * @throws IllegalArgumentException if the address is not in the form {@code host:port} or {@code
+   *     :port}
+   */
+  public ServiceModule listen(String address) {
+    listen = ListenAddress.require("listen address", address);
+    return this;
+  }
+
   @Override
   protected void configure() {
     install(new LifecycleModule());
@@ -132,13 +191,21 @@ public final class ServiceModule extends AbstractModule {
     bind(NodeSettings.class).toInstance(settings);
     listeners.forEach(each -> NodePortsModule.listeners(binder()).addBinding().toInstance(each));
     Multibinder.newSetBinder(binder(), Runnable.class, ForNode.class);
-    OptionalBinder.newOptionalBinder(binder(), StrategyProvider.class);
+    wrappers.forEach(each -> NodePortsModule.wrappers(binder()).addBinding().toInstance(each));
+    if (transport != null) {
+      install(new TransportProviderModule(transport));
+    }
+    if (hasChosenTls) {
+      ListenAddress address = Objects.requireNonNullElse(listen, endpoint.localInterface());
+      install(new TransportContextModule(tls, address));
+    }
   }
 
   /** Asks for the adapter only if it must, because both of its ports may have been replaced. */
   @Provides
-  SelfDescription self(NodePorts ports, @ForNode Provider<TransportAdapter> transport) {
-    int port = endpoint.port() == 0 ? FreePort.of(transport.get(), ports) : endpoint.port();
+  SelfDescription self(
+      NodePorts ports, @ForNode NodePorts unwrapped, @ForNode Provider<TransportAdapter> adapter) {
+    int port = endpoint.port() == 0 ? FreePort.of(adapter.get(), unwrapped) : endpoint.port();
     Endpoint own = Endpoint.of(endpoint.host(), port);
     return AdvertisedEndpoints.describe(own, externalEndpoint, ports.crypto().self());
   }
@@ -152,10 +219,5 @@ public final class ServiceModule extends AbstractModule {
   @Provides
   OffloadFactory offload(NodeRuntime runtime) {
     return LoopPorts.defaults(runtime).offload();
-  }
-
-  @Provides
-  NodeMaker maker(Optional<StrategyProvider> strategy) {
-    return strategy.map(NodeMaker::withStrategy).orElse(BuiltInMaker.STANDARD);
   }
 }

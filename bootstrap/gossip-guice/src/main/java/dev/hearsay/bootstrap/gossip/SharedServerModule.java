@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.gossip;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import com.google.inject.name.Names;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.grpc.GossipGrpcService;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.Listen;
@@ -30,7 +34,10 @@ final class SharedServerModule extends AbstractModule {
 
   @ProvidesIntoSet
   @ForNode
-  Runnable beforeStart(GrpcComm grpc) {
+  Runnable beforeStart(GrpcComm grpc, @ForNode NodePorts ports, ReplacedAdapters bindings) {
+    checkState(
+        bindings.dependsOn(Comm.class, GrpcComm.class) || grpc.equals(ports.comm()),
+        "do not pass a gRPC server to another transport");
     GossipGrpcService service = grpc.service();
     return () -> service.addTo(server);
   }

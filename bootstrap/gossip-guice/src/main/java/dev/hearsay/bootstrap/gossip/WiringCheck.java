@@ -13,7 +13,6 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.Offload;
@@ -59,9 +58,9 @@ public final class WiringCheck {
   }
 
   /** Reports the wiring of a node that is about to start. */
-  public void report(NodePorts ports, Compressor compressor, LoopPorts loop) {
+  public void report(NodePorts ports, LoopPorts loop) {
     // The CLI selects whole adapters, and has a log of its own.
-    LOG.atLevel(ports.metrics().replacesLog() ? Level.DEBUG : Level.INFO)
+    LOG.atLevel(ports.logger() != null ? Level.DEBUG : Level.INFO)
         .log(
             "wiring: Comm={}, TlsTrust={}, MessageCryptoService={}, SecurityAdvisor={},"
                 + " ChannelConfigurations={}, GossipMetrics={}, MessageCodec={}, Compressor={},"
@@ -73,7 +72,7 @@ public final class WiringCheck {
             className(ports.channels()),
             ListenerGroup.membersOf(ports.metrics()).stream().map(WiringCheck::className).toList(),
             className(ports.codec()),
-            className(compressor),
+            className(ports.compressor()),
             className(loop.randomness()),
             className(loop.timers()),
             className(loop.offload()));

@@ -16,7 +16,7 @@
  *     TransportPortsModule  TransportAdapter -&gt; Comm, TlsTrust
  *     CryptoPortsModule     CryptoAdapter -&gt; MessageCryptoService, SecurityAdvisor,
  *                           ChannelConfigurations
- *     NodePortsModule       all ports -&gt; NodePorts, LoopPorts
+ *     NodePortsModule       all ports and their wrappers -&gt; NodePorts, LoopPorts
  *     NodeProvider          NodePorts, LoopPorts -&gt; GossipService
  * </pre>
  *

@@ -26,16 +26,19 @@ import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.ForwardingComm;
+import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -44,6 +47,7 @@ import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
+import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.ProtobufCodec;
@@ -52,6 +56,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +68,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,7 +148,7 @@ class SwapTest extends Nodes {
   }
 
   private static void withoutTls(Binder binder) {
-    binder.bind(TlsTrust.class).toInstance(certificates -> {});
+    binder.bind(TlsTrust.class).toInstance(TlsTrust.NONE);
   }
 
   @Test
@@ -245,17 +251,122 @@ class SwapTest extends Nodes {
   }
 
   @Test
-  void providerReplacesAnEarlierWrapperToo() {
-    Module wrapped =
-        Modules.override(module(0, "a:1"))
-            .with(binder -> binder.bind(Comm.class).to(GrpcComm.class));
-    TransportAdapter memory = memoryAdapter("a:1");
+  void wrapperThatWouldBringBackGrpcIsRefused() {
+    Module wrapper = binder -> binder.bind(Comm.class).to(GrpcComm.class);
+    Module memory = GossipModule.transport(provider(node -> memoryAdapter("a:1")));
 
-    Injector injector =
-        Guice.createInjector(
-            Modules.override(wrapped).with(GossipModule.transport(provider(node -> memory))));
+    assertThatThrownBy(() -> start(module(0, "a:1"), memory, wrapper))
+        .hasMessageContainingAll("Comm injects GrpcComm", "wrap(Comm.class");
+  }
 
-    assertThat(injector.getInstance(Comm.class)).isSameAs(memory.comm());
+  /** The manual's wrapper for the default crypto adapter. */
+  static final class BouncyCastleWrapper extends ForwardingCryptoService {
+    @Inject
+    BouncyCastleWrapper(BcCrypto bouncyCastle) {
+      super(bouncyCastle.service());
+    }
+  }
+
+  @Test
+  void wrapperThatWouldBringBackBouncyCastleIsRefused() {
+    Module mix =
+        binder -> {
+          binder.bind(CryptoAdapter.class).toInstance(keyless.newCrypto(new OrgId(ORG), "a"));
+          binder.bind(MessageCryptoService.class).to(BouncyCastleWrapper.class);
+        };
+
+    assertThatThrownBy(() -> start(module(0), mix))
+        .hasMessageContainingAll("injects BcCrypto", "wrap(MessageCryptoService.class");
+  }
+
+  private final KeylessAuthority keyless = new KeylessAuthority("swap");
+
+  /** Returns a wrapper that adds its name to {@code calls} whenever it is called. */
+  private static <T> UnaryOperator<T> noting(Class<T> port, String name, Collection<String> calls) {
+    return adapter ->
+        proxy(
+            port,
+            (proxy, method, arguments) -> {
+              calls.add(name);
+              return method.invoke(adapter, arguments);
+            });
+  }
+
+  @Test
+  void wrappersApplyToSwappedAdapters() throws InterruptedException {
+    Set<String> calls = ConcurrentHashMap.newKeySet();
+    GossipModule module =
+        module(0, "a:1")
+            .wrap(Comm.class, noting(Comm.class, "transport", calls))
+            .wrap(MessageCryptoService.class, noting(MessageCryptoService.class, "crypto", calls));
+    GossipService first =
+        start(module, GossipModule.transport(provider(n -> memoryAdapter("a:1"))));
+    GossipService second =
+        start(
+            module(1, "b:1").bootstrap("a:1"),
+            GossipModule.transport(provider(n -> memoryAdapter("b:1"))));
+
+    assertBlockTravels(first, second, network.channel(CHANNEL));
+
+    assertThat(calls).containsExactlyInAnyOrder("transport", "crypto");
+  }
+
+  @Test
+  void lastWrapperIsCalledFirst() {
+    Queue<String> calls = new ConcurrentLinkedQueue<>();
+    ServiceModule module =
+        bareService("a:1")
+            .transport(provider(node -> memoryAdapter("a:1")))
+            .withoutTls()
+            .wrap(SecurityAdvisor.class, noting(SecurityAdvisor.class, "inner", calls))
+            .wrap(SecurityAdvisor.class, noting(SecurityAdvisor.class, "outer", calls));
+
+    start(module, keylessCrypto("a"));
+
+    assertThat(calls).startsWith("outer", "inner");
+  }
+
+  @Test
+  void wrapperOfAnotherTypeIsRefused() {
+    assertThatThrownBy(() -> module(0).wrap(StrictCryptoService.class, adapter -> adapter))
+        .hasMessageContainingAll("StrictCryptoService cannot be wrapped", "MessageCryptoService");
+  }
+
+  private static ServiceModule bareService(String endpoint) {
+    return new ServiceModule(endpoint).settings(NodeSettings.defaults().faster(10));
+  }
+
+  private Module keylessCrypto(String name) {
+    return binder ->
+        binder.bind(CryptoAdapter.class).toInstance(keyless.newCrypto(new OrgId(ORG), name));
+  }
+
+  @Test
+  void providerBesideTheBareServiceGetsItsAddressAndTlsFiles() {
+    Queue<ConfiguredNode> seen = new ConcurrentLinkedQueue<>();
+    ServiceModule module =
+        bareService("a:1")
+            .listen("127.0.0.1:2")
+            .tls(Path.of("own.crt"), Path.of("own.key"), Path.of("ca.crt"))
+            .transport(
+                provider(node -> {
+                  seen.add(node);
+                  return memoryAdapter("a:1");
+                }));
+
+    start(module, keylessCrypto("a"));
+
+    ConfiguredNode node = seen.remove();
+    assertThat(node.listenHost() + ":" + node.listenPort()).isEqualTo("127.0.0.1:2");
+    assertThat(node.tls().orElseThrow().toString()).contains("own.crt", "own.key", "ca.crt");
+  }
+
+  @Test
+  void providerBesideTheBareServiceNeedsADecisionAboutTls() {
+    ServiceModule module = bareService("a:1").transport(provider(node -> memoryAdapter("a:1")));
+
+    assertThatThrownBy(() -> start(module, keylessCrypto("a")))
+        .hasMessageContainingAll("tls(certificate, key, authorities)", "withoutTls()");
   }
 
   @Test

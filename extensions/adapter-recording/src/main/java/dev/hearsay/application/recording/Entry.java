@@ -4,7 +4,6 @@ package dev.hearsay.application.recording;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
@@ -22,7 +21,6 @@ public sealed interface Entry {
    * The first entry, which records the creation of the node.
    *
    * @param settings the node's settings
-   * @param internal the node's internal settings
    * @param strategy the name of the node's block push strategy, which may differ from the one in
    *     the settings
    * @param self the node's description of itself, including its identity but not its private key
@@ -32,7 +30,6 @@ public sealed interface Entry {
    */
   record Made(
       NodeSettings settings,
-      InternalSettings internal,
       String strategy,
       SelfDescription self,
       OrgId org,

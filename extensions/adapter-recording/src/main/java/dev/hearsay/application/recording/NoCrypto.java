@@ -6,6 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
@@ -31,6 +33,21 @@ abstract class NoCrypto implements MessageCryptoService {
   @Override
   public Bytes sign(Bytes message) {
     throw noCrypto();
+  }
+
+  @Override
+  public BlockLink linkOf(Bytes block) {
+    return BlockLink.UNKNOWN;
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<LedgerCrypto> ledgerCrypto() {
+    return Optional.empty();
   }
 
   @Override

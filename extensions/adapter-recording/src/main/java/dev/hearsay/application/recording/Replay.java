@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
-import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
@@ -118,12 +117,12 @@ public final class Replay {
     this.node =
         new GossipNode(
             first.settings(),
-            first.internal(),
-            strategy,
             first.self(),
-            observer.ports(environment.ports(first.self().identity(), first.org(), codec)),
+            observer.ports(
+                environment
+                    .ports(first.self().identity(), first.org(), codec)
+                    .withStrategy(strategy)),
             observer.environment(environment.environment()),
-            new Deflate(),
             first.now());
     compare(first.result(), "");
   }

@@ -15,6 +15,7 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.TlsTrust;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,7 +68,7 @@ final class ReplayEnvironment {
         },
         identity -> Optional.of(org),
         new IgnoredConfigurations(),
-        certificates -> {},
+        TlsTrust.NONE,
         event -> {});
   }
 
@@ -115,6 +116,16 @@ final class ReplayEnvironment {
     @Override
     public boolean write(LinkId link, Envelope envelope) {
       return answer() == 1;
+    }
+
+    @Override
+    public int maxMessageBytes() {
+      return (int) answer();
+    }
+
+    @Override
+    public Optional<Resolver> resolver() {
+      return Optional.empty(); // A lookup is a job, whose result is a recorded input.
     }
 
     @Override

@@ -7,19 +7,14 @@ import dev.hearsay.application.node.NodeEnvironment;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
-import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.ForwardingComm;
-import dev.hearsay.domain.port.ForwardingMetrics;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
@@ -28,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -55,14 +49,12 @@ final class StepObserver {
 
   /** Wraps the ports so that they are observed. */
   NodePorts ports(NodePorts ports) {
-    return new NodePorts(
-        new ObservedComm(ports.comm()),
-        ports.codec(),
-        ports.crypto(),
-        ports.advisor(),
-        ports.channels(),
-        ports.tls(),
-        new ObservedMetrics(ports.metrics()));
+    return ports
+        .wrap(Comm.class, ObservedComm::new)
+        .withMetrics(event -> {
+          effect("event", event);
+          ports.metrics().on(event);
+        });
   }
 
   /** Wraps the environment so that it is observed. */
@@ -201,6 +193,11 @@ final class StepObserver {
     }
 
     @Override
+    public int maxMessageBytes() {
+      return (int) answered(super.maxMessageBytes());
+    }
+
+    @Override
     public void finish(LinkId link) {
       effect("finish", link);
       super.finish(link);
@@ -239,37 +236,6 @@ final class StepObserver {
     @Override
     public Randomness fork(String label) {
       return new ObservedRandomness(randomness.fork(label));
-    }
-  }
-
-  private final class ObservedMetrics extends ForwardingMetrics {
-    private final GossipMetrics metrics;
-
-    ObservedMetrics(GossipMetrics metrics) {
-      this.metrics = metrics;
-    }
-
-    @Override
-    public void on(GossipEvent event) {
-      effect("event", event);
-      metrics.on(event);
-    }
-
-    @Override
-    protected void forward(Consumer<GossipMetrics> report) {
-      report.accept(metrics);
-    }
-
-    @Override
-    public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
-      effect("seed reached", seed, kind, peer);
-      metrics.seedReached(seed, kind, peer);
-    }
-
-    @Override
-    public void seedRemoved(Endpoint seed, SeedKind kind) {
-      effect("seed removed", seed, kind);
-      metrics.seedRemoved(seed, kind);
     }
   }
 }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.recording.RecordCodec.Adapter;
 import dev.hearsay.application.recording.ReplayReport.Ending;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -37,7 +36,6 @@ class RecordingFileTest {
   private static final Entry.Made MADE =
       new Entry.Made(
           NodeSettings.defaults(),
-          InternalSettings.defaults(),
           "fabric-push",
           new SelfDescription(
               Endpoint.NONE,

@@ -27,9 +27,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.Offload;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -145,35 +143,6 @@ class StepObserverTest {
     assertThat(all.stream().map(StepObserverTest::fingerprintOf)).doesNotHaveDuplicates();
     assertThat(all.stream().map(StepObserverTest::fingerprintOf).toList())
         .isEqualTo(all.stream().map(StepObserverTest::fingerprintOf).toList());
-  }
-
-  @Test
-  void metricsReachTheListenersOfAnObservedNode() {
-    List<Metric> reported = new ArrayList<>();
-    class Listener implements GossipMetrics, Metric.Sink {
-      @Override
-      public void on(GossipEvent event) {}
-
-      @Override
-      public void measured(Metric metric, ChannelId channel, long value) {
-        reported.add(metric);
-      }
-    }
-    NodePorts plain = answering().ports(IDENTITY, IDENTITY.org(), codec());
-    NodePorts listening =
-        new NodePorts(
-            plain.comm(),
-            plain.codec(),
-            plain.crypto(),
-            plain.advisor(),
-            plain.channels(),
-            plain.tls(),
-            GossipMetrics.all(List.of(new Listener())));
-    GossipMetrics observed = newObserver().ports(listening).metrics();
-
-    List.of(Metric.values()).forEach(metric -> metric.report(observed, TRADE, 1));
-
-    assertThat(reported).containsExactly(Metric.values());
   }
 
   private static long fingerprintOf(Effect effect) {

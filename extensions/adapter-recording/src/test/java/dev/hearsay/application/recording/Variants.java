@@ -29,6 +29,7 @@ final class Variants {
     return switch (part) {
       case Integer number -> List.of(number + 1);
       case Long number -> List.of(number + 1);
+      case Boolean flag -> List.of(!flag);
       case Duration time -> List.of(time.plusNanos(1));
       case String strategy -> List.of("flood");
       case Record deeper -> of(deeper).subList(1, of(deeper).size());

@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.ForwardingComm;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * plugin cannot resolve the nodes' names and need not support a proxy, so it dials a loopback port
  * that leads to the node instead. The nodes' TLS certificates are valid for that address.
  */
-final class RelayedComm extends ForwardingComm implements Comm.Resolver {
+final class RelayedComm extends ForwardingComm {
   private final UnaryOperator<Endpoint> tunnels;
 
   /**
@@ -37,9 +37,9 @@ final class RelayedComm extends ForwardingComm implements Comm.Resolver {
     super.ping(token, tunnels.apply(endpoint));
   }
 
-  /** Returns no addresses, because only the relay can resolve the names. */
+  /** Returns empty, because only the relay can resolve the names. */
   @Override
-  public List<String> addressesOf(Endpoint name) {
-    return List.of();
+  public Optional<Resolver> resolver() {
+    return Optional.empty();
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -133,6 +133,25 @@ public abstract class BackfillableLedgerContract extends LedgerContract {
 
   // ---- verification
 
+  /**
+   * Returns whether the ledger can replace a prepended block. The default is true. A node whose
+   * ledger cannot do so stops verifying backfilled blocks at the first invalid one.
+   */
+  protected boolean replacesBlocks() {
+    return true;
+  }
+
+  @Test
+  @DisplayName("firstAppended() is empty, or separates prepended from appended blocks")
+  void firstAppendedSeparatesPrependedFromAppendedBlocks() {
+    try (BackfillableLedger ledger = open()) {
+      backfill(ledger);
+    }
+    try (BackfillableLedger ledger = open()) {
+      assertThat(ledger.firstAppended()).isIn(OptionalLong.empty(), OptionalLong.of(4));
+    }
+  }
+
   /** Appends blocks 4 and 5, and prepends the others. */
   private static void backfill(BackfillableLedger ledger) {
     ledger.append(4, block(4), true);
@@ -142,9 +161,7 @@ public abstract class BackfillableLedgerContract extends LedgerContract {
 
   private static void backfillUnverified(BackfillableLedger ledger) {
     backfill(ledger);
-    Assumptions.assumeFalse(
-        ledger.firstVerified() == ledger.first(),
-        "firstVerified() returns first(), so the node serves unverified blocks after a restart");
+
     assertFirstVerified(ledger, 4);
   }
 
@@ -252,7 +269,9 @@ public abstract class BackfillableLedgerContract extends LedgerContract {
     try (BackfillableLedger ledger = open()) {
       backfillUnverified(ledger);
 
-      Assumptions.assumeTrue(ledger.replace(3, block(3)), "the ledger does not replace blocks");
+      assertThat(ledger.replace(3, block(3)))
+          .as("the result of replace(3)")
+          .isEqualTo(replacesBlocks());
 
       assertThat(ledger.firstVerified()).as("firstVerified()").isBetween(3L, 4L);
     }

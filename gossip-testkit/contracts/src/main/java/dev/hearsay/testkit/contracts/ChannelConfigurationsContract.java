@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -223,7 +222,9 @@ public abstract class ChannelConfigurationsContract {
 
     Throwable rejection = catchThrowable(() -> world.accept(CHANNEL, 1, world.foreign(), third));
 
-    assumeTrue(rejection != null, "the unusable MSP is usable under another name");
+    assertThat(rejection)
+        .as("the rejection of the first unusable MSP under another name")
+        .isNotNull();
     assertForeign(world);
     assertThatMemberReads(world, CHANNEL).isFalse();
   }

@@ -9,6 +9,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.domain.port.TlsFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,15 @@ public final class CommRecorder implements CommListener {
   public void refused(Rejection reason, String remoteHost, String detail) {
     add(new CommReport.Refused(reason, remoteHost, detail));
   }
+
+  @Override
+  public void tlsFailed(LinkId link, TlsFailure cause) {}
+
+  @Override
+  public void deliverCalled(String remoteHost) {}
+
+  @Override
+  public void acceptFailed(String detail) {}
 
   private void checkUp(LinkId link, String method) {
     check(up.contains(link), link, method + " was called before linkUp");

@@ -63,10 +63,11 @@ public abstract class CommTestBed {
 
   /**
    * Returns whether the transport always reports the progress of a large message. The default is
-   * false, in which case reports are optional, but must be correct.
+   * true. Without these reports, a node closes a link on which one message takes longer than the
+   * peer expiration timeout, so return false only if links are never slow.
    */
   protected boolean reportsProgress() {
-    return false;
+    return true;
   }
 
   @BeforeEach

@@ -7,7 +7,6 @@ import static dev.hearsay.testkit.contracts.TestBlock.ENDORSER_TRANSACTION;
 import static dev.hearsay.testkit.contracts.TestBlock.HEADER;
 import static dev.hearsay.testkit.contracts.TestBlock.METADATA;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.config.ChannelRules;
@@ -18,8 +17,8 @@ import dev.hearsay.domain.policy.PolicyGroup;
 import dev.hearsay.domain.policy.Principal.InRole;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.policy.Rule;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.testkit.contracts.TestBlock.OrdererSignature;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,16 +180,13 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
         unsignedBlock(new Protobuf().bytes(1, payload).encode())
             .withNumber(0)
             .withPreviousHash(Bytes.EMPTY);
-    assumeTrue(
-        node.crypto().verifyContent(CHANNEL, NUMBER, unsignedBlock().encode())
-            instanceof BlockVerdict.Valid,
-        "verifyContent() requires signatures, so the node cannot backfill the genesis block");
+
     assertAccepted(
         "a genesis block, whose only envelope has no signature",
         new Answers()
             .askVerdict(
                 "verifyContent()",
-                () -> node.crypto().verifyContent(CHANNEL, 0, genesis.encode())));
+                () -> LedgerCrypto.of(node.crypto()).verifyContent(CHANNEL, 0, genesis.encode())));
   }
 
   /** A node's protobuf parser merges the occurrences of a message field. */

@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.policy.Principal.InRole;
 import dev.hearsay.domain.policy.Principal.Role;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.List;
 import java.util.function.Function;
@@ -122,8 +123,8 @@ abstract class CryptoCacheContract extends CryptoBlockContract {
     TestBlock valid = unsignedBlock().signedBy(orderer);
     Bytes unsigned = valid.withSignatures(List.of()).encode();
     Bytes changed = valid.withTransactions(transaction(CHANNEL, "pay 900")).encode();
-    node.crypto().verifyContent(CHANNEL, NUMBER, unsigned);
-    node.crypto().verifyHeader(CHANNEL, NUMBER, changed);
+    LedgerCrypto.of(node.crypto()).verifyContent(CHANNEL, NUMBER, unsigned);
+    LedgerCrypto.of(node.crypto()).verifyHeader(CHANNEL, NUMBER, changed);
     for (Bytes forged : List.of(unsigned, changed)) {
       assertRejected(
           "a block of which only verifyContent() or only verifyHeader() approves (do the methods"

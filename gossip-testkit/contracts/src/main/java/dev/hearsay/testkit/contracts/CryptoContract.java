@@ -16,8 +16,8 @@ import dev.hearsay.domain.policy.Policy;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.wire.der.PemBlock;
 import java.util.ArrayList;
@@ -38,22 +38,15 @@ import org.junit.jupiter.api.Test;
  * then gives the forgery to every method that could admit it. A failure names the forgery and the
  * methods that accepted it.
  *
- * <p>An adapter must implement every {@link SecurityCheck}. It may leave out a {@link
- * CryptoFeature}, by overriding {@link #unsupportedFeatures}. For an algorithm that Fabric does not
- * have, override {@link #algorithm()}. For an adapter with its own formats, which has no provider,
- * use {@link MessageCryptoServiceContract} instead.
+ * <p>An adapter must have a {@link LedgerCrypto}. It may leave out a {@link CryptoFeature}, by
+ * overriding {@link #unsupportedFeatures}. For an algorithm that Fabric does not have, override
+ * {@link #algorithm()}. For an adapter with its own formats, which has no provider, use {@link
+ * MessageCryptoServiceContract} instead.
  *
  * <p>Not tested: resistance to side channels, the protection of private keys, and the time and
  * memory that hostile input can consume.
  */
 public abstract class CryptoContract extends CryptoCacheContract {
-
-  @Test
-  void everySecurityCheckIsImplemented() {
-    assertThat(SecurityCheck.missingFrom(node.crypto()).stream().map(SecurityCheck::warning))
-        .as("the checks whose method is not overridden, or calls a default method of the port")
-        .isEmpty();
-  }
 
   // ---- channels
 
@@ -231,7 +224,7 @@ public abstract class CryptoContract extends CryptoCacheContract {
     TestMember former = formerOrg.newMember(Role.ORDERER);
     node.join(channel.withId(OTHER_CHANNEL));
 
-    node.crypto().verifyPast(earlierConfig(formerOrg), NUMBER);
+    LedgerCrypto.of(node.crypto()).verifyPast(earlierConfig(formerOrg), NUMBER);
     for (long old : List.of(NUMBER - 1, NUMBER)) {
       assertOrderer("a current orderer after verifyPast(earlier, 7)", old, former, orderer);
     }
@@ -240,14 +233,14 @@ public abstract class CryptoContract extends CryptoCacheContract {
     }
     assertAccepted("a block after verifyPast() of another channel", orders(OTHER_CHANNEL, orderer));
 
-    node.crypto().verifyPast(earlierConfig(formerOrg), NUMBER - 1);
+    LedgerCrypto.of(node.crypto()).verifyPast(earlierConfig(formerOrg), NUMBER - 1);
     assertOrderer(
         "a former orderer after verifyPast(earlier, 6) has replaced verifyPast(earlier, 7)",
         NUMBER,
         orderer,
         former);
 
-    node.crypto().verifyPresent(CHANNEL);
+    LedgerCrypto.of(node.crypto()).verifyPresent(CHANNEL);
     assertOrderer("a former orderer after verifyPresent()", NUMBER - 1, orderer, former);
   }
 
@@ -257,7 +250,7 @@ public abstract class CryptoContract extends CryptoCacheContract {
     SignedData former = formerOrg.newMember(Role.ADMIN).sign(MESSAGE);
     SignedData current = org.newMember(Role.ADMIN).sign(MESSAGE);
 
-    node.crypto().verifyPast(earlierConfig(formerOrg), NUMBER);
+    LedgerCrypto.of(node.crypto()).verifyPast(earlierConfig(formerOrg), NUMBER);
     Answers ofFormer = node.counts(CHANNEL, former);
     node.counts(CHANNEL, current).assertRejected("a later administrator after verifyPast()");
     assertAccepted("an administrator of the configuration in verifyPast()", ofFormer);
@@ -266,7 +259,7 @@ public abstract class CryptoContract extends CryptoCacheContract {
         node.reads(CHANNEL, current).and(node.validates(current.signer())),
         node.reads(CHANNEL, former).and(node.validates(former.signer())));
 
-    node.crypto().verifyPresent(CHANNEL);
+    LedgerCrypto.of(node.crypto()).verifyPresent(CHANNEL);
     assertRejected(
         "the signature of a former administrator after verifyPresent()",
         node.counts(CHANNEL, current),
@@ -283,7 +276,7 @@ public abstract class CryptoContract extends CryptoCacheContract {
     node.validates(former.identity()).assertRejected("a former member after verifierOf()");
 
     node.verifierOf(channel.config(2));
-    node.crypto().verifyPast(channel.config(2), NUMBER);
+    LedgerCrypto.of(node.crypto()).verifyPast(channel.config(2), NUMBER);
     assertRejected(
         "in verifierOf() a block that only another configuration allows",
         verifiesBlock(verifier, NUMBER, former),

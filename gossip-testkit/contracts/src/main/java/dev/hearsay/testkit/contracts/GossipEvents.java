@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.contracts;
 
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -12,6 +13,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,12 +70,18 @@ public final class GossipEvents {
     events.add(new GossipEvent.LinkClosed(LinkId.outbound(1), peer(1), "stream broke"));
     events.add(
         new GossipEvent.SeedUnavailable(ENDPOINT, GossipEvent.SeedKind.BOOTSTRAP, "refused"));
+    for (GossipEvent.SeedKind kind : GossipEvent.SeedKind.values()) {
+      events.add(new GossipEvent.SeedReached(ENDPOINT, kind, peer(1)));
+      events.add(new GossipEvent.SeedRemoved(ENDPOINT, kind));
+    }
   }
 
   private static void addMembership(List<GossipEvent> events) {
     for (GossipEvent.AliveCause cause : GossipEvent.AliveCause.values()) {
       events.add(new GossipEvent.MemberAlive(peer(1), ENDPOINT, cause));
     }
+    events.add(new GossipEvent.MemberUpdated(peer(1), ENDPOINT, ENDPOINT, Bytes.hex("ff00")));
+    events.add(new GossipEvent.MemberUpdated(peer(1), ENDPOINT, Endpoint.NONE, Bytes.EMPTY));
     for (GossipEvent.DeathCause cause : GossipEvent.DeathCause.values()) {
       events.add(new GossipEvent.MemberDead(peer(1), ENDPOINT, cause));
     }
@@ -81,7 +89,7 @@ public final class GossipEvents {
       events.add(new GossipEvent.MemberForgotten(peer(1), cause));
     }
     events.add(new GossipEvent.DuplicateIdentity(ENDPOINT));
-    events.add(new GossipEvent.InvisibleAbroad());
+    events.add(new GossipEvent.HiddenFromOtherOrgs());
   }
 
   private static void addIdentities(List<GossipEvent> events) {
@@ -114,9 +122,25 @@ public final class GossipEvents {
     events.add(new GossipEvent.SubscriberCutOff(Duration.ofSeconds(30)));
     events.add(new GossipEvent.BlockCommitted(CHANNEL, Duration.ofMillis(2)));
     events.add(new GossipEvent.BlocksWaiting(CHANNEL, 3));
+    events.add(new GossipEvent.BlockUnreadable(CHANNEL, 2));
     events.add(new GossipEvent.LeaderChanged(CHANNEL, true));
+    addDelivery(events);
+    events.add(new GossipEvent.PrivateDataCryptoFailed(CHANNEL, Instant.EPOCH));
     for (GossipEvent.PrivateDataStep step : GossipEvent.PrivateDataStep.values()) {
       events.add(new GossipEvent.PrivateDataHandled(CHANNEL, step, Duration.ofMillis(4)));
+    }
+  }
+
+  private static void addDelivery(List<GossipEvent> events) {
+    events.add(new GossipEvent.StandingIn(CHANNEL, true));
+    events.add(new GossipEvent.WatchingOrderer(CHANNEL, true));
+    events.add(new GossipEvent.Fetching(CHANNEL, ENDPOINT, Instant.EPOCH));
+    events.add(new GossipEvent.Fetching(CHANNEL, Endpoint.NONE, Instant.EPOCH));
+    for (DeliveryEnd cause : DeliveryEnd.values()) {
+      events.add(new GossipEvent.OrdererFailed(CHANNEL, ENDPOINT, cause));
+    }
+    for (long remaining : List.of(Long.MIN_VALUE, 1L, 0L)) { // The number is unsigned.
+      events.add(new GossipEvent.Backfilling(CHANNEL, remaining));
     }
   }
 }

@@ -5,6 +5,7 @@ package dev.hearsay.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -13,7 +14,6 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -85,42 +84,14 @@ public abstract class GossipMetricsContract {
   }
 
   @Test
-  @DisplayName("the methods other than on accept every documented argument, in any order")
-  void everyOtherReportIsAccepted() {
-    GossipMetrics listener = listener();
-    List<Consumer<GossipMetrics>> reports = otherReports(Endpoint.parse("peer0.org1:7051"));
-
-    assertThatCode(
-            () -> {
-              reports.forEach(report -> report.accept(listener));
-              reports.reversed().forEach(report -> report.accept(listener));
-            })
-        .doesNotThrowAnyException();
-  }
-
-  @Test
-  @DisplayName("an endpoint can be any text, because it comes from a peer or a configuration")
-  void otherReportsAcceptMalformedEndpoints() {
-    GossipMetrics listener = listener();
-    otherReports(Endpoint.parse("peer0.org1:7051")).forEach(report -> report.accept(listener));
-
-    for (String text : TEXTS) {
-      assertThatCode(
-              () -> otherReports(new Endpoint(text)).forEach(report -> report.accept(listener)))
-          .doesNotThrowAnyException();
-    }
-  }
-
-  @Test
-  @DisplayName("every method accepts concurrent calls without blocking")
+  @DisplayName("every event is accepted concurrently, without blocking")
   void everyKindOfReportIsAcceptedConcurrently() {
     GossipMetrics listener = listener();
-    List<Consumer<GossipMetrics>> reports = otherReports(Endpoint.parse("peer0.org1:7051"));
-    GossipEvents.everyKind().forEach(event -> reports.add(to -> to.on(event)));
+    List<GossipEvent> events = GossipEvents.everyKind();
     Runnable reportAll =
         () -> {
           for (int round = 0; round < 25; round++) {
-            reports.forEach(report -> report.accept(listener));
+            events.forEach(listener::on);
           }
         };
 
@@ -161,35 +132,20 @@ public abstract class GossipMetricsContract {
   }
 
   private static List<GossipEvent> eventsWith(String text) {
-    return List.of(
-        new GossipEvent.Rejected(Rejection.MALFORMED_MESSAGE, text, text),
-        new GossipEvent.DialFailed(new Endpoint(text), text),
-        new GossipEvent.LinkClosed(LinkId.inbound(1), PkiId.NONE, text),
-        new GossipEvent.SeedUnavailable(new Endpoint(text), GossipEvent.SeedKind.BOOTSTRAP, text),
-        new GossipEvent.MemberAlive(PkiId.NONE, new Endpoint(text), GossipEvent.AliveCause.LEARNED),
-        new GossipEvent.SigningFailed(text));
-  }
-
-  /** Returns calls of the methods other than {@link GossipMetrics#on}. */
-  private static List<Consumer<GossipMetrics>> otherReports(Endpoint endpoint) {
     ChannelId channel = ChannelId.of("mychannel");
-    PkiId peer = GossipEvents.peer(1);
-    List<Consumer<GossipMetrics>> reports = new ArrayList<>();
-    reports.add(to -> to.memberUpdated(peer, endpoint, endpoint, Bytes.hex("ff00")));
-    reports.add(to -> to.memberUpdated(peer, endpoint, Endpoint.NONE, Bytes.EMPTY));
-    for (GossipEvent.SeedKind kind : GossipEvent.SeedKind.values()) {
-      reports.add(to -> to.seedReached(endpoint, kind, peer));
-      reports.add(to -> to.seedRemoved(endpoint, kind));
-    }
-    reports.add(to -> to.fetching(channel, endpoint, Instant.EPOCH));
-    reports.add(to -> to.fetching(channel, Endpoint.NONE, Instant.EPOCH));
-    for (DeliveryEnd cause : DeliveryEnd.values()) {
-      reports.add(to -> to.ordererFailed(channel, endpoint, cause));
-    }
-    for (long remaining : List.of(Long.MIN_VALUE, 1L, 0L)) { // The number is unsigned.
-      reports.add(to -> to.backfilling(channel, remaining));
-    }
-    return reports;
+    Endpoint endpoint = new Endpoint(text);
+    return List.of(
+        new GossipEvent.MemberUpdated(PkiId.NONE, endpoint, endpoint, Bytes.EMPTY),
+        new GossipEvent.Fetching(channel, endpoint, Instant.EPOCH),
+        new GossipEvent.OrdererFailed(channel, endpoint, DeliveryEnd.UNREACHABLE),
+        new GossipEvent.Rejected(Rejection.MALFORMED_MESSAGE, text, text),
+        new GossipEvent.DialFailed(endpoint, text),
+        new GossipEvent.LinkClosed(LinkId.inbound(1), PkiId.NONE, text),
+        new GossipEvent.SeedUnavailable(endpoint, GossipEvent.SeedKind.BOOTSTRAP, text),
+        new GossipEvent.MemberAlive(PkiId.NONE, endpoint, GossipEvent.AliveCause.LEARNED),
+        new GossipEvent.SeedReached(endpoint, GossipEvent.SeedKind.BOOTSTRAP, PkiId.NONE),
+        new GossipEvent.SeedRemoved(endpoint, GossipEvent.SeedKind.BOOTSTRAP),
+        new GossipEvent.SigningFailed(text));
   }
 
   private static CompletableFuture<Void> onNewThread(Runnable action) {

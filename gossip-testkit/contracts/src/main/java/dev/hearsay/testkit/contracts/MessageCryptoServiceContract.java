@@ -3,7 +3,6 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.ChannelConfig;
@@ -17,12 +16,12 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import dev.hearsay.domain.port.SecurityCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +39,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Passing it does not show that an adapter is safe. If the adapter uses Fabric's formats, extend
  * {@link CryptoContract} instead.
  *
- * <p>If the adapter does not implement a {@link SecurityCheck}, the tests for that check are
- * skipped with an explanation. Some tests also need input from an optional method of this class.
- * Until you override that method, those tests are skipped with a message that names it.
+ * <p>A test is skipped if it needs an input that your subclass does not supply, or a {@link
+ * LedgerCrypto} that the adapter does not have. The message names the method that has returned
+ * empty.
  */
 @ExtendWith({DisplayNameInFailure.class, FailFast.class})
 public abstract class MessageCryptoServiceContract {
@@ -95,39 +94,27 @@ public abstract class MessageCryptoServiceContract {
   /** Returns the fixture. The tests do not modify it, so they can all share one instance. */
   protected abstract World world();
 
-  /**
-   * Returns the block that follows {@link World#block}, if the service supports the hashes that
-   * chain blocks together. If this method returns empty, the service must not report any such
-   * hashes.
-   */
-  protected Optional<Bytes> nextBlock() {
-    return Optional.empty();
-  }
+  /** Returns the block that follows {@link World#block}. */
+  protected abstract Optional<Bytes> nextBlock();
 
   /**
    * Returns {@link World#block} without its data, as an orderer sends it when only headers are
    * requested.
    */
-  protected Optional<Bytes> blockWithoutData() {
-    return Optional.empty();
-  }
+  protected abstract Optional<Bytes> blockWithoutData();
 
   /**
    * Returns arbitrary data with a valid signature from an administrator. The administrator must
    * belong to the same organization as {@link World#own}, must be a reader of {@link #CHANNEL}, and
    * must not be a peer.
    */
-  protected Optional<SignedData> signatureOfAdministrator() {
-    return Optional.empty();
-  }
+  protected abstract Optional<SignedData> signatureOfAdministrator();
 
   /**
    * Returns arbitrary data with a correct signature from {@link World#revoked}. The configuration
    * of {@link #CHANNEL} must revoke that identity too.
    */
-  protected Optional<SignedData> signatureOfRevokedMember() {
-    return Optional.empty();
-  }
+  protected abstract Optional<SignedData> signatureOfRevokedMember();
 
   /**
    * Returns a configuration of {@link #CHANNEL} that contains neither the organization that signed
@@ -135,9 +122,7 @@ public abstract class MessageCryptoServiceContract {
    * {@link World#own} temporarily, so it must not run concurrently with other tests that share the
    * fixture.
    */
-  protected Optional<ChannelConfig> configurationWithOtherMembers() {
-    return Optional.empty();
-  }
+  protected abstract Optional<ChannelConfig> configurationWithOtherMembers();
 
   /** Keeps a test report from suggesting that this contract is complete. */
   @Test
@@ -340,7 +325,7 @@ public abstract class MessageCryptoServiceContract {
       assumeTrue(
           readsSignatureOf(world.colleague().self().identity())
               && !readsSignatureOf(world.revoked()),
-          "override signatureOfRevokedMember() to test that a revoked member cannot read, or "
+          "implement signatureOfRevokedMember() to test that a revoked member cannot read, or "
               + USE_CRYPTO_CONTRACT);
       return;
     }
@@ -351,7 +336,8 @@ public abstract class MessageCryptoServiceContract {
                     own.verifyByChannel(CHANNEL, each.signer(), each.signature(), each.data())))
         .as("verifyByChannel() for a valid and a revoked member")
         .containsExactly(true, false);
-    own.signers(CHANNEL, List.of(valid, signed.get()))
+    ledger()
+        .signers(CHANNEL, List.of(valid, signed.get()))
         .ifPresent(signers ->
             assertThat(signers.count()).as("signers() for a valid and a revoked member").isOne());
   }
@@ -374,15 +360,14 @@ public abstract class MessageCryptoServiceContract {
   public void policiesSeeAMemberAsOneOfItsOrganization() {
     World world = world();
     ValidatedIdentity peer = world.other().self();
-    Signers signer = world.own().signer(CHANNEL, peer);
+    Signers signer = ledger().signer(CHANNEL, peer);
     assertThat(signer.count()).isEqualTo(1);
     assertThat(signer.fits(0, new Principal.Exactly(peer.identity()))).isTrue();
     assertThat(signer.fits(0, member(world.other()))).isTrue();
     assertThat(signer.fits(0, member(world.own()))).isFalse();
     assertThat(signer.fits(0, new Principal.Exactly(world.own().self().identity()))).isFalse();
     assertThat(
-            world
-                .own()
+            ledger()
                 .signer(CHANNEL, world.colleague().self())
                 .fits(0, new Principal.Exactly(world.own().self().identity())))
         .as("a member matches the identity of another member of its organization")
@@ -394,7 +379,6 @@ public abstract class MessageCryptoServiceContract {
   public void signersAreMembersWithValidSignaturesEachOnce() {
     World world = world();
     MessageCryptoService own = world.own();
-    assumeImplemented(SecurityCheck.ADMIN_SIGNATURES, own);
     PeerIdentity other = world.other().self().identity();
     Bytes signature = world.other().sign(MESSAGE);
     List<SignedData> signatures =
@@ -406,28 +390,27 @@ public abstract class MessageCryptoServiceContract {
             new SignedData(other, MESSAGE, signature),
             new SignedData(other, MESSAGE, signature));
 
-    Signers signers = own.signers(CHANNEL, signatures).orElseThrow();
+    Signers signers = ledger().signers(CHANNEL, signatures).orElseThrow();
     assertThat(signers.count()).isEqualTo(1);
     assertThat(signers.fits(0, member(world.other()))).isTrue();
     for (Bytes damaged : Damage.toSignature(signature)) {
-      assertThat(own.signers(CHANNEL, List.of(new SignedData(other, MESSAGE, damaged))))
+      assertThat(ledger().signers(CHANNEL, List.of(new SignedData(other, MESSAGE, damaged))))
           .as("signers() for a damaged signature")
           .map(Signers::count)
           .contains(0);
     }
-    assertThat(own.signers(NOWHERE, signatures)).map(Signers::count).contains(0);
+    assertThat(ledger().signers(NOWHERE, signatures)).map(Signers::count).contains(0);
   }
 
   @Test
   public void onlyAnAdministratorSignsAsAdministrator() {
     World world = world();
     MessageCryptoService own = world.own();
-    assumeImplemented(SecurityCheck.ADMIN_SIGNATURES, own);
     SignedData byAdmin = provided(signatureOfAdministrator(), "signatureOfAdministrator");
     Principal.OfMember admin = new Principal.InRole(org(own), Principal.Role.ADMIN);
 
     Signers signers =
-        own.signers(CHANNEL, List.of(byAdmin, signedBy(world.colleague()))).orElseThrow();
+        ledger().signers(CHANNEL, List.of(byAdmin, signedBy(world.colleague()))).orElseThrow();
 
     assertThat(signers.count()).isEqualTo(2);
     assertThat(signers.fits(0, admin)).as("an administrator has the ADMIN role").isTrue();
@@ -441,12 +424,11 @@ public abstract class MessageCryptoServiceContract {
   public void onlyAPeerHasThePeerRole() {
     World world = world();
     MessageCryptoService own = world.own();
-    assumeImplemented(SecurityCheck.MEMBER_ROLES, own);
     SignedData byAdmin = provided(signatureOfAdministrator(), "signatureOfAdministrator");
     Principal.OfMember peer = new Principal.InRole(org(own), Principal.Role.PEER);
 
-    assertThat(own.signer(CHANNEL, world.colleague().self()).fits(0, peer)).isTrue();
-    assertThat(own.signer(CHANNEL, valid(own, byAdmin.signer())).fits(0, peer)).isFalse();
+    assertThat(ledger().signer(CHANNEL, world.colleague().self()).fits(0, peer)).isTrue();
+    assertThat(ledger().signer(CHANNEL, valid(own, byAdmin.signer())).fits(0, peer)).isFalse();
   }
 
   private static SignedData signedBy(MessageCryptoService author) {
@@ -494,7 +476,7 @@ public abstract class MessageCryptoServiceContract {
     MessageCryptoService own = world().own();
     Bytes forged = fabricBlockWithChanged(TRANSACTIONS, world().block());
     assertOnlyOriginalPasses("verifyBlock()", own, world().block(), forged);
-    assertOnlyOriginalPasses("verifyContent()", own::verifyContent, world().block(), forged);
+    assertOnlyOriginalPasses("verifyContent()", ledger()::verifyContent, world().block(), forged);
   }
 
   @Test
@@ -510,11 +492,10 @@ public abstract class MessageCryptoServiceContract {
   @DisplayName("a block without its data needs a correct signature over its header")
   public void headerWithAChangedSignatureOrPreviousHashIsRejected() {
     MessageCryptoService own = world().own();
-    assumeImplemented(SecurityCheck.BLOCK_WITHHOLDING, own);
     Bytes header = provided(blockWithoutData(), "blockWithoutData");
     for (List<Integer> part : List.of(SIGNATURES, PREVIOUS_HASH)) {
       Bytes forged = fabricBlockWithChanged(part, header);
-      assertOnlyOriginalPasses("verifyHeader()", own::verifyHeader, header, forged);
+      assertOnlyOriginalPasses("verifyHeader()", ledger()::verifyHeader, header, forged);
     }
   }
 
@@ -523,7 +504,6 @@ public abstract class MessageCryptoServiceContract {
   @DisplayName("a changed block is rejected unless it has the same hashes")
   public void blockWithOtherHashesIsRejected() {
     MessageCryptoService own = world().own();
-    assumeImplemented(SecurityCheck.HASH_CHAIN, own);
     Bytes block = world().block();
     for (Bytes damaged : Damage.throughout(block, 200)) {
       if (!own.linkOf(damaged).equals(own.linkOf(block))) {
@@ -563,33 +543,31 @@ public abstract class MessageCryptoServiceContract {
   public void theContentOfABlockMustMatchItsHeader() {
     Bytes block = world().block();
     MessageCryptoService own = world().own();
-    assertThat(own.verifyContent(CHANNEL, BLOCK_NUMBER, block)).isEqualTo(new BlockVerdict.Valid());
-    assertRefused(own.verifyContent(CHANNEL, BLOCK_NUMBER + 1, block));
-    assertRefused(own.verifyContent(NOWHERE, BLOCK_NUMBER, block));
-    assertRefused(own.verifyContent(CHANNEL, BLOCK_NUMBER, block.slice(0, block.length() / 2)));
+    assertThat(ledger().verifyContent(CHANNEL, BLOCK_NUMBER, block))
+        .isEqualTo(new BlockVerdict.Valid());
+    assertRefused(ledger().verifyContent(CHANNEL, BLOCK_NUMBER + 1, block));
+    assertRefused(ledger().verifyContent(NOWHERE, BLOCK_NUMBER, block));
+    assertRefused(
+        ledger().verifyContent(CHANNEL, BLOCK_NUMBER, block.slice(0, block.length() / 2)));
     blockWithoutData()
-        .ifPresent(header -> assertRefused(own.verifyContent(CHANNEL, BLOCK_NUMBER, header)));
+        .ifPresent(header -> assertRefused(ledger().verifyContent(CHANNEL, BLOCK_NUMBER, header)));
   }
 
   @Test
   public void aBlockContainsTheHashOfThePreviousOne() {
     MessageCryptoService own = world().own();
     BlockLink link = own.linkOf(world().block());
-    if (nextBlock().isEmpty()) {
-      assertThat(link).as("override nextBlock() to test linkOf").isEqualTo(BlockLink.UNKNOWN);
-      abort(SecurityCheck.HASH_CHAIN.warning());
-    }
-    BlockLink next = own.linkOf(nextBlock().get());
+    Bytes following = provided(nextBlock(), "nextBlock");
+    BlockLink next = own.linkOf(following);
     assertThat(link.isKnown()).isTrue();
     assertThat(next.previousHash()).isEqualTo(link.hash());
     assertThat(next.hash()).isNotEqualTo(link.hash());
-    assertThat(world().other().linkOf(nextBlock().get())).isEqualTo(next);
+    assertThat(world().other().linkOf(following)).isEqualTo(next);
   }
 
   @Test
   public void aMalformedBlockHasNoHashes() {
     MessageCryptoService own = world().own();
-    assumeImplemented(SecurityCheck.HASH_CHAIN, own);
     assertThat(own.linkOf(Bytes.EMPTY)).isEqualTo(BlockLink.UNKNOWN);
     assertThat(own.linkOf(Bytes.utf8("no block"))).isEqualTo(BlockLink.UNKNOWN);
   }
@@ -598,14 +576,15 @@ public abstract class MessageCryptoServiceContract {
   public void aHeaderIsVerifiedWithoutTheDataOfItsBlock() {
     World world = world();
     MessageCryptoService own = world.own();
-    assumeImplemented(SecurityCheck.BLOCK_WITHHOLDING, own);
     Bytes header = provided(blockWithoutData(), "blockWithoutData");
 
-    assertThat(own.verifyHeader(CHANNEL, BLOCK_NUMBER, header)).isEqualTo(new BlockVerdict.Valid());
+    assertThat(ledger().verifyHeader(CHANNEL, BLOCK_NUMBER, header))
+        .isEqualTo(new BlockVerdict.Valid());
     assertThat(own.linkOf(header)).isEqualTo(own.linkOf(world.block()));
-    assertRefused(own.verifyHeader(CHANNEL, BLOCK_NUMBER + 1, header));
-    assertRefused(own.verifyHeader(NOWHERE, BLOCK_NUMBER, header));
-    assertRefused(own.verifyHeader(CHANNEL, BLOCK_NUMBER, header.slice(0, header.length() / 2)));
+    assertRefused(ledger().verifyHeader(CHANNEL, BLOCK_NUMBER + 1, header));
+    assertRefused(ledger().verifyHeader(NOWHERE, BLOCK_NUMBER, header));
+    assertRefused(
+        ledger().verifyHeader(CHANNEL, BLOCK_NUMBER, header.slice(0, header.length() / 2)));
     assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, header));
   }
 
@@ -613,22 +592,24 @@ public abstract class MessageCryptoServiceContract {
   public void anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased() {
     World world = world();
     MessageCryptoService own = world.own();
-    assumeImplemented(SecurityCheck.HISTORICAL_CONFIGURATION, own);
     ChannelConfig earlier =
         provided(configurationWithOtherMembers(), "configurationWithOtherMembers");
     BlockVerdict valid = new BlockVerdict.Valid();
 
     try {
-      own.verifyPast(earlier, BLOCK_NUMBER - 1);
+      ledger().verifyPast(earlier, BLOCK_NUMBER - 1);
       assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
 
-      own.verifyPast(earlier, BLOCK_NUMBER);
+      ledger().verifyPast(earlier, BLOCK_NUMBER);
       assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
       assertThat(
-              own.signers(CHANNEL, List.of(signedBy(world.other()))).map(Signers::count).orElse(0))
+              ledger()
+                  .signers(CHANNEL, List.of(signedBy(world.other())))
+                  .map(Signers::count)
+                  .orElse(0))
           .isZero();
     } finally {
-      own.verifyPresent(CHANNEL);
+      ledger().verifyPresent(CHANNEL);
     }
     assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
   }
@@ -637,22 +618,21 @@ public abstract class MessageCryptoServiceContract {
   public void verifierOfUsesOnlyTheGivenConfiguration() {
     World world = world();
     MessageCryptoService own = world.own();
-    assumeImplemented(SecurityCheck.BACKFILL_SIGNATURES, own);
     ChannelConfig other =
         provided(configurationWithOtherMembers(), "configurationWithOtherMembers");
 
     assertRefused(
-        own.verifierOf(other).orElseThrow().verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
+        ledger().verifierOf(other).orElseThrow().verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
     assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()))
         .isEqualTo(new BlockVerdict.Valid());
   }
 
-  private static void assumeImplemented(SecurityCheck check, MessageCryptoService service) {
-    assumeFalse(check.isMissingFrom(service), check::warning);
+  private LedgerCrypto ledger() {
+    return provided(world().own().ledgerCrypto(), "ledgerCrypto");
   }
 
   private static <T> T provided(Optional<T> input, String method) {
-    return input.orElseGet(() -> abort("override " + method + "() to run this test"));
+    return input.orElseGet(() -> abort(method + "() returns empty"));
   }
 
   private static void assertRefused(BlockVerdict verdict) {

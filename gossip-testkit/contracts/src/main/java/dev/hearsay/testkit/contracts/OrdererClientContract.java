@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
@@ -124,20 +124,32 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  @DisplayName("deliverThrough delivers every block of its range, even if they are requested late")
+  @DisplayName("every block of a range is delivered, even if the blocks are requested late")
   void rangeIncludesItsLastBlock() {
     order(2);
     long first = station.height();
     List<Bytes> blocks = order(3);
 
-    client.deliverThrough(
-        1, station.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS), first + 2);
+    client.deliver(
+        1, station.orderer(), new DeliverRequest.Range(CHANNEL, first, first + 2, Content.BLOCKS));
     awaitAnotherDelivery();
 
     for (Bytes block : blocks) {
       client.request(1, 1);
       assertThat(recorder.awaitBlocks(1, 1)).containsExactly(block);
     }
+  }
+
+  @Test
+  @DisplayName("a request for the newest header delivers one block, and then ends")
+  void newestHeaderIsOneBlock() {
+    order(3);
+
+    client.deliver(1, station.orderer(), new DeliverRequest.NewestHeader(CHANNEL));
+    client.request(1, 2);
+
+    recorder.awaitBlocks(1, 1);
+    assertThat(recorder.awaitEnd(1).cause()).isEqualTo(DeliveryEnd.SUCCESS);
   }
 
   /** An orderer may send full blocks instead, so the content is not checked. */
@@ -147,7 +159,7 @@ public abstract class OrdererClientContract {
     long first = station.height();
     List<Bytes> blocks = order(3);
 
-    client.deliver(1, station.orderer(), new DeliverRequest(CHANNEL, first, Content.HEADERS));
+    client.deliver(1, station.orderer(), DeliverRequest.from(CHANNEL, first, Content.HEADERS));
     client.request(1, 3);
     assertThat(recorder.awaitBlocks(1, 3)).doesNotHaveDuplicates();
 
@@ -177,7 +189,7 @@ public abstract class OrdererClientContract {
   @Test
   void unknownChannelIsNotFound() {
     client.deliver(
-        1, station.orderer(), new DeliverRequest(ChannelId.of("other"), 0, Content.BLOCKS));
+        1, station.orderer(), DeliverRequest.from(ChannelId.of("other"), 0, Content.BLOCKS));
 
     assertEnded(1, DeliveryEnd.NOT_FOUND);
   }
@@ -190,7 +202,7 @@ public abstract class OrdererClientContract {
       refusing.refuse(status);
 
       delivery++;
-      client.deliver(delivery, refusing.orderer(), new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
+      client.deliver(delivery, refusing.orderer(), DeliverRequest.from(CHANNEL, 0, Content.BLOCKS));
 
       assertEnded(delivery, status);
     }
@@ -218,7 +230,7 @@ public abstract class OrdererClientContract {
 
   @Test
   void unusedAddressIsReportedAsUnreachable() {
-    client.deliver(1, nobody(), new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
+    client.deliver(1, nobody(), DeliverRequest.from(CHANNEL, 0, Content.BLOCKS));
 
     assertEnded(1, DeliveryEnd.UNREACHABLE);
   }
@@ -231,7 +243,7 @@ public abstract class OrdererClientContract {
     Orderer malformed = new Orderer(new Endpoint("no endpoint"), station.orderer().tlsRoots());
 
     assertThatCode(
-            () -> client.deliver(2, malformed, new DeliverRequest(CHANNEL, 0, Content.BLOCKS)))
+            () -> client.deliver(2, malformed, DeliverRequest.from(CHANNEL, 0, Content.BLOCKS)))
         .doesNotThrowAnyException();
 
     assertEnded(2, DeliveryEnd.UNREACHABLE);
@@ -244,7 +256,8 @@ public abstract class OrdererClientContract {
     deliverOneOfMany(1);
     Orderer untrusted = new Orderer(station.orderer().endpoint(), List.of(unrelatedRoot()));
 
-    client.deliver(2, untrusted, new DeliverRequest(CHANNEL, station.height() - 1, Content.BLOCKS));
+    client.deliver(
+        2, untrusted, DeliverRequest.from(CHANNEL, station.height() - 1, Content.BLOCKS));
     client.request(2, 1);
 
     assertEnded(2, DeliveryEnd.UNREACHABLE);
@@ -317,7 +330,8 @@ public abstract class OrdererClientContract {
 
     deliver(1, first);
     deliver(2, first + 1);
-    client.deliver(3, other.orderer(), new DeliverRequest(CHANNEL, other.height(), Content.BLOCKS));
+    client.deliver(
+        3, other.orderer(), DeliverRequest.from(CHANNEL, other.height(), Content.BLOCKS));
     client.request(2, 3);
     client.request(3, 1);
     Bytes others = other.order(SMALL);
@@ -375,11 +389,10 @@ public abstract class OrdererClientContract {
       long first = station.height();
       station.order(SMALL);
       long delivery = 1;
-      client.deliverThrough(
+      client.deliver(
           delivery,
           orderer,
-          new DeliverRequest(CHANNEL, first, content),
-          isWaiting ? first + 1 : first);
+          new DeliverRequest.Range(CHANNEL, first, isWaiting ? first + 1 : first, content));
       client.request(delivery, 2);
       recorder.awaitBlocks(delivery, 1);
 
@@ -389,8 +402,8 @@ public abstract class OrdererClientContract {
       if (!isWaiting || !recorder.awaitBlockOrEnd(delivery)) {
         do {
           assertThat(++delivery).as("the number of attempts").isLessThan(4);
-          client.deliverThrough(
-              delivery, orderer, new DeliverRequest(CHANNEL, first + 1, content), first + 1);
+          client.deliver(
+              delivery, orderer, new DeliverRequest.Range(CHANNEL, first + 1, first + 1, content));
           client.request(delivery, 1);
         } while (!recorder.awaitBlockOrEnd(delivery));
       }
@@ -410,7 +423,8 @@ public abstract class OrdererClientContract {
   }
 
   private void deliver(long delivery, long first) {
-    client.deliver(delivery, station.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS));
+    client.deliver(
+        delivery, station.orderer(), DeliverRequest.from(CHANNEL, first, Content.BLOCKS));
   }
 
   /** Starts a delivery, requests several blocks, and waits for the first one. */

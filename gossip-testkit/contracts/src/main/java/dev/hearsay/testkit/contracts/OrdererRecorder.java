@@ -2,9 +2,10 @@
 package dev.hearsay.testkit.contracts;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +54,15 @@ public final class OrdererRecorder implements OrdererListener {
   public void ended(long delivery, DeliveryEnd cause, String detail) {
     reports(delivery).accept(new Ended(cause, detail));
   }
+
+  @Override
+  public void receiving(long delivery, int bytes) {}
+
+  @Override
+  public void tlsFailed(long delivery, TlsFailure cause) {}
+
+  @Override
+  public void probed(long delivery, Finding finding) {}
 
   /** Waits for the next {@code count} blocks of a delivery. Fails if the delivery ends first. */
   public List<Bytes> awaitBlocks(long delivery, int count) {

@@ -2,8 +2,8 @@
 package dev.hearsay.testkit.contracts;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.DeliveryEnd;
 
 /**
  * An orderer for the tests in {@link OrdererClientContract}. It allows the client under test to

@@ -3,7 +3,7 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.port.Scheduler;
 import java.time.Duration;
@@ -48,6 +48,13 @@ public abstract class SchedulerContract {
 
   /** Returns the scheduler's current time, measured from an arbitrary fixed origin. */
   protected abstract Duration elapsed();
+
+  /**
+   * Returns whether {@link #elapsed} is more precise than whole milliseconds. The default is true.
+   */
+  protected boolean measuresFractionsOfAMillisecond() {
+    return true;
+  }
 
   /**
    * Runs the next event, for an adapter that uses virtual time.
@@ -120,16 +127,14 @@ public abstract class SchedulerContract {
   @Test
   @DisplayName("a delay is not rounded down to whole milliseconds")
   void fractionOfAMillisecondCounts() {
+    assumeTrue(
+        measuresFractionsOfAMillisecond(), "measuresFractionsOfAMillisecond() returns false");
     Duration delay = Duration.ofMillis(2).minusNanos(1_000);
     Duration setAt = elapsed();
 
     schedule(delay, "timer");
 
-    Duration at = fired.next().at();
-    assumeFalse(
-        at.toNanosPart() % 1_000_000 == 0 && at.minus(setAt).compareTo(delay) < 0,
-        "elapsed() counts only whole milliseconds");
-    assertThat(at.minus(setAt)).isGreaterThanOrEqualTo(delay);
+    assertThat(fired.next().at().minus(setAt)).isGreaterThanOrEqualTo(delay);
   }
 
   /** Each delay exceeds the range of a type that a scheduler might use for deadlines. */

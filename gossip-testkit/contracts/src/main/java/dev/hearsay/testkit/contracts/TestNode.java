@@ -15,12 +15,12 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.port.SecurityAdvisor;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 import java.io.IOException;
@@ -160,13 +160,13 @@ final class TestNode {
             "signer()",
             () ->
                 crypto.validate(member.identity()) instanceof IdentityVerdict.Valid valid
-                    && fits.test(crypto.signer(channel, valid.identity())));
+                    && fits.test(LedgerCrypto.of(crypto).signer(channel, valid.identity())));
   }
 
   Signers signers(ChannelId channel, SignedData... signatures) {
-    return crypto
+    return LedgerCrypto.of(crypto)
         .signers(channel, List.of(signatures))
-        .orElseThrow(() -> new AssertionError(SecurityCheck.ADMIN_SIGNATURES.warning()));
+        .orElseThrow(() -> new AssertionError("signers() returns empty"));
   }
 
   private static PeerIdentity asSlice(PeerIdentity identity) {
@@ -185,13 +185,15 @@ final class TestNode {
   Answers verifiesContent(ChannelId channel, long number, Bytes block) {
     return verifiesBlock(channel, number, block)
         .askVerdict(
-            "verifyContent()", () -> crypto.verifyContent(channel, number, Buffers.view(block)));
+            "verifyContent()",
+            () -> LedgerCrypto.of(crypto).verifyContent(channel, number, Buffers.view(block)));
   }
 
   Answers verifiesHeader(ChannelId channel, long number, Bytes header) {
     return new Answers()
         .askVerdict(
-            "verifyHeader()", () -> crypto.verifyHeader(channel, number, Buffers.view(header)));
+            "verifyHeader()",
+            () -> LedgerCrypto.of(crypto).verifyHeader(channel, number, Buffers.view(header)));
   }
 
   /** Asks the methods that verify everything about a block. */
@@ -211,17 +213,17 @@ final class TestNode {
   }
 
   BlockVerifier verifierOf(ChannelConfig config) {
-    return crypto
+    return LedgerCrypto.of(crypto)
         .verifierOf(config)
-        .orElseThrow(() -> new AssertionError(SecurityCheck.BACKFILL_SIGNATURES.warning()));
+        .orElseThrow(() -> new AssertionError("verifierOf() returns empty"));
   }
 
   private BlockVerdict verifyInPast(ChannelConfig config, long number, Bytes block) {
-    crypto.verifyPast(config, number);
+    LedgerCrypto.of(crypto).verifyPast(config, number);
     try {
       return crypto.verifyBlock(config.channel(), number, block);
     } finally {
-      crypto.verifyPresent(config.channel());
+      LedgerCrypto.of(crypto).verifyPresent(config.channel());
     }
   }
 }

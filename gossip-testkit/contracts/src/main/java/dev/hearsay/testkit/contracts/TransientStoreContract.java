@@ -39,6 +39,9 @@ public abstract class TransientStoreContract {
   /** A channel with private data. */
   protected static final ChannelId CHANNEL = ChannelId.of("contract");
 
+  /** The parser for the data in these tests. */
+  protected static final WriteSets WRITES = new TextWrites();
+
   private static final ChannelId OTHER = ChannelId.of("contract2");
   private static final Lifetime LONG = new Lifetime(1_000, 0);
   private static final long SPACE = 100_000;
@@ -54,7 +57,7 @@ public abstract class TransientStoreContract {
   public void dataAreFoundByTransactionNamespaceAndCollection() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload data = data("tx1", "secrets", 5, 100);
-      assertThat(store.put(CHANNEL, data, LONG)).isEqualTo(new Outcome.Kept());
+      assertThat(store.put(CHANNEL, data, LONG, WRITES)).isEqualTo(new Outcome.Kept());
       assertThat(find(store, "tx1", "secrets")).containsExactly(data);
       assertThat(find(store, "tx1", "others")).isEmpty();
       assertThat(find(store, "tx2", "secrets")).isEmpty();
@@ -69,7 +72,7 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       List<String> names = List.of("a", "a\0", "a\0b", "\0", "", "ä\uD83D\uDE00", "a".repeat(300));
       for (String name : names) {
-        store.put(CHANNEL, data(name, name, 5, 10), LONG);
+        store.put(CHANNEL, data(name, name, 5, 10), LONG, WRITES);
       }
       for (String name : names) {
         assertThat(find(store, name, name)).containsExactly(data(name, name, 5, 10));
@@ -84,9 +87,9 @@ public abstract class TransientStoreContract {
       PrivatePayload old = data("tx1", "secrets", 5, 100);
       PrivatePayload newest = data("tx1", "secrets", -1, 102);
       PrivatePayload middle = data("tx1", "secrets", 6, 101);
-      store.put(CHANNEL, old, LONG);
-      store.put(CHANNEL, newest, LONG);
-      store.put(CHANNEL, middle, LONG);
+      store.put(CHANNEL, old, LONG, WRITES);
+      store.put(CHANNEL, newest, LONG, WRITES);
+      store.put(CHANNEL, middle, LONG, WRITES);
       assertThat(find(store, "tx1", "secrets")).containsExactly(newest, middle, old);
     }
   }
@@ -96,7 +99,7 @@ public abstract class TransientStoreContract {
   public void theSameDataFromManyEndorsersAreKeptOnce() {
     try (TransientStore store = open(SPACE)) {
       for (int height = 1; height <= 20; height++) {
-        assertThat(store.put(CHANNEL, data("tx1", "secrets", height, LARGE), LONG))
+        assertThat(store.put(CHANNEL, data("tx1", "secrets", height, LARGE), LONG, WRITES))
             .isEqualTo(new Outcome.Kept());
       }
       assertThat(find(store, "tx1", "secrets")).hasSize(1);
@@ -108,11 +111,11 @@ public abstract class TransientStoreContract {
   public void theSameDataAreKeptForTheLongestOfTheirLifetimes() {
     try (TransientStore store = open(SPACE)) {
       for (long end : new long[] {8, 20, 9}) {
-        store.put(CHANNEL, data("tx1", "secrets", end, 100), new Lifetime(end, 0));
+        store.put(CHANNEL, data("tx1", "secrets", end, 100), new Lifetime(end, 0), WRITES);
       }
       store.committed(CHANNEL, 19, List.of("tx1"));
       assertThat(find(store, "tx1", "secrets")).containsExactly(data("tx1", "secrets", 20, 100));
-      store.put(CHANNEL, data("tx1", "secrets", 30, 100), new Lifetime(30, 0));
+      store.put(CHANNEL, data("tx1", "secrets", 30, 100), new Lifetime(30, 0), WRITES);
       store.committed(CHANNEL, 29, List.of());
       assertThat(find(store, "tx1", "secrets")).hasSize(1);
       store.committed(CHANNEL, 30, List.of());
@@ -125,8 +128,8 @@ public abstract class TransientStoreContract {
   @DisplayName("a transaction is found by its position in a block")
   public void transactionsAreFoundByTheirPositionInABlock() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
-      store.put(CHANNEL, data("tx2", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
+      store.put(CHANNEL, data("tx2", "secrets", 5, 100), LONG, WRITES);
       assertThat(store.txIdAt(CHANNEL, 7, 1)).isEmpty();
       store.committed(CHANNEL, 7, List.of("unknown", "tx1", "", "tx2"));
       assertThat(store.txIdAt(CHANNEL, 7, 0)).isEmpty();
@@ -142,7 +145,7 @@ public abstract class TransientStoreContract {
   @DisplayName("a block may be reported again")
   public void aBlockMayBeReportedAgain() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), LONG, WRITES);
       store.committed(CHANNEL, 7, List.of("tx1"));
       store.committed(CHANNEL, 7, List.of("tx1"));
       assertThat(store.txIdAt(CHANNEL, 7, 0)).contains("tx1");
@@ -154,10 +157,10 @@ public abstract class TransientStoreContract {
   @DisplayName("data is removed at the block where it expires")
   public void dataAreRemovedWithTheBlockAtWhichTheirLifetimeEnds() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(9, 0));
-      store.put(CHANNEL, data("tx2", "secrets", 5, 100), new Lifetime(10, 0));
-      store.put(CHANNEL, data("tx3", "secrets", 5, 100), new Lifetime(-2, 0));
-      store.put(OTHER, data("tx1", "secrets", 5, 100), new Lifetime(9, 0));
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(9, 0), WRITES);
+      store.put(CHANNEL, data("tx2", "secrets", 5, 100), new Lifetime(10, 0), WRITES);
+      store.put(CHANNEL, data("tx3", "secrets", 5, 100), new Lifetime(-2, 0), WRITES);
+      store.put(OTHER, data("tx1", "secrets", 5, 100), new Lifetime(9, 0), WRITES);
       store.committed(CHANNEL, 8, List.of("tx2"));
       assertThat(find(store, "tx1", "secrets")).hasSize(1);
       store.committed(CHANNEL, 9, List.of());
@@ -175,9 +178,9 @@ public abstract class TransientStoreContract {
   @DisplayName("committed data expires after its collection's blockToLive")
   public void dataInABlockAreReadableForAsManyBlocksAsTheirCollectionPermits() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "brief", 5, 100), new Lifetime(1_000, 2));
-      store.put(CHANNEL, data("tx1", "endless", 5, 100), new Lifetime(1_000, 0));
-      store.put(CHANNEL, data("tx1", "immense", 5, 100), new Lifetime(1_000, -1));
+      store.put(CHANNEL, data("tx1", "brief", 5, 100), new Lifetime(1_000, 2), WRITES);
+      store.put(CHANNEL, data("tx1", "endless", 5, 100), new Lifetime(1_000, 0), WRITES);
+      store.put(CHANNEL, data("tx1", "immense", 5, 100), new Lifetime(1_000, -1), WRITES);
       store.committed(CHANNEL, 20, List.of("tx1"));
       store.committed(CHANNEL, 22, List.of());
       assertThat(find(store, "tx1", "brief")).hasSize(1);
@@ -195,7 +198,7 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       assertThat(putLarge(store, "tx1", "tx2", "tx3")).containsExactly(true, true, false);
       assertThat(found(store, "tx1", "tx2", "tx3")).containsExactly(true, true, false);
-      Outcome outcome = store.put(CHANNEL, data("tx3", "secrets", 5, LARGE), LONG);
+      Outcome outcome = store.put(CHANNEL, data("tx3", "secrets", 5, LARGE), LONG, WRITES);
       assertThat(outcome).isInstanceOf(Outcome.Refused.class);
       assertThat(((Outcome.Refused) outcome).detail()).contains("full").doesNotContain("\n");
     }
@@ -221,7 +224,7 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       putLarge(store, "tx1", "tx2");
       store.committed(CHANNEL, 7, List.of("tx1"));
-      assertThat(store.put(CHANNEL, data("tx3", "secrets", 5, 2 * LARGE), LONG))
+      assertThat(store.put(CHANNEL, data("tx3", "secrets", 5, 2 * LARGE), LONG, WRITES))
           .isInstanceOf(Outcome.Refused.class);
       assertThat(found(store, "tx1", "tx2")).containsExactly(true, true);
     }
@@ -237,7 +240,7 @@ public abstract class TransientStoreContract {
         for (int i = 0; i < 4; i++) {
           String txId = "tx" + random.nextInt(50);
           PrivatePayload data = data(txId, "c" + random.nextInt(3), block, random.nextInt(20_000));
-          store.put(CHANNEL, data, new Lifetime(block + 5, random.nextInt(3)));
+          store.put(CHANNEL, data, new Lifetime(block + 5, random.nextInt(3)), WRITES);
           txIds.add(txId);
         }
         store.committed(CHANNEL, block, txIds);
@@ -253,10 +256,10 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload one = writes(5, "tx1", "secrets", "alice=1");
       PrivatePayload other = writes(5, "tx1", "secrets", "alice=2");
-      store.put(CHANNEL, one, LONG);
+      store.put(CHANNEL, one, LONG, WRITES);
       assertThat(find(store, "tx1", "secrets")).containsExactly(one);
 
-      store.put(CHANNEL, other, LONG);
+      store.put(CHANNEL, other, LONG, WRITES);
 
       assertThat(find(store, "tx1", "secrets")).containsExactlyInAnyOrder(one, other);
     }
@@ -267,11 +270,11 @@ public abstract class TransientStoreContract {
   void namespacesAreSeparate() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload one = data("tx1", "secrets", 5, 100);
-      store.put(CHANNEL, one, LONG);
+      store.put(CHANNEL, one, LONG, WRITES);
       assertThat(find(store, "tx1", "secrets")).containsExactly(one);
 
       PrivatePayload other = inNamespace("other", one);
-      store.put(CHANNEL, other, LONG);
+      store.put(CHANNEL, other, LONG, WRITES);
 
       assertThat(store.find(CHANNEL, "tx1", "other", "secrets")).containsExactly(other);
       assertThat(find(store, "tx1", "secrets")).containsExactly(one);
@@ -287,7 +290,7 @@ public abstract class TransientStoreContract {
         Bytes bytes = form.apply(Buffers.binary(100, find(store, "tx1", "secrets").size()));
         PrivatePayload data = new PrivatePayload("secrets", "chaincode", "tx1", bytes, 5, bytes);
 
-        store.put(CHANNEL, data, LONG);
+        store.put(CHANNEL, data, LONG, WRITES);
 
         assertThat(find(store, "tx1", "secrets")).contains(data);
       }
@@ -298,8 +301,8 @@ public abstract class TransientStoreContract {
   @DisplayName("a block commits only the transactions of its own channel")
   void blockOfAnotherChannelCommitsNothing() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
-      store.put(OTHER, data("tx1", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
+      store.put(OTHER, data("tx1", "secrets", 5, 100), LONG, WRITES);
 
       store.committed(CHANNEL, 7, List.of("tx1"));
 
@@ -313,8 +316,8 @@ public abstract class TransientStoreContract {
   void numbersHave64Bits() {
     try (TransientStore store = open(SPACE)) {
       long block = Long.MIN_VALUE + 7;
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(block + 1, 0));
-      store.put(CHANNEL, data("tx2", "secrets", 5, 100), LONG);
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(block + 1, 0), WRITES);
+      store.put(CHANNEL, data("tx2", "secrets", 5, 100), LONG, WRITES);
 
       store.committed(CHANNEL, block, List.of("tx1"));
 
@@ -329,7 +332,7 @@ public abstract class TransientStoreContract {
   @DisplayName("blockToLive does not keep data beyond the height of its lifetime")
   void lifetimeEndsAtItsHeightDespiteBlockToLive() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(10, 100));
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(10, 100), WRITES);
       store.committed(CHANNEL, 9, List.of("tx1"));
       assertThat(find(store, "tx1", "secrets")).hasSize(1);
 
@@ -343,7 +346,7 @@ public abstract class TransientStoreContract {
   @DisplayName("the size limit applies to all channels together")
   void channelsShareTheSpace() {
     try (TransientStore store = open(SPACE)) {
-      assertThat(store.put(OTHER, data("tx1", "secrets", 5, LARGE), LONG))
+      assertThat(store.put(OTHER, data("tx1", "secrets", 5, LARGE), LONG, WRITES))
           .isEqualTo(new Outcome.Kept());
 
       assertThat(putLarge(store, "tx2", "tx3")).containsExactly(true, false);
@@ -357,11 +360,11 @@ public abstract class TransientStoreContract {
   @DisplayName("even an empty store rejects data that exceeds its size limit")
   void dataLargerThanTheStoreIsRejected() {
     try (TransientStore store = open(SPACE)) {
-      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), new Lifetime(7, 0)))
+      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), new Lifetime(7, 0), WRITES))
           .isEqualTo(new Outcome.Kept());
       store.committed(CHANNEL, 7, List.of());
 
-      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, 3 * LARGE), LONG))
+      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, 3 * LARGE), LONG, WRITES))
           .isInstanceOf(Outcome.Refused.class);
     }
   }
@@ -405,8 +408,8 @@ public abstract class TransientStoreContract {
   public void nothingButTheKeysOfTheCollectionIsPurged() {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "tx1", "alice=1");
-      store.put(OTHER, writes(5, "tx1", "secrets", "alice=1"), LONG, new TextWrites());
-      store.put(CHANNEL, writes(5, "tx1", "others", "alice=1"), LONG, new TextWrites());
+      store.put(OTHER, writes(5, "tx1", "secrets", "alice=1"), LONG, WRITES);
+      store.put(CHANNEL, writes(5, "tx1", "others", "alice=1"), LONG, WRITES);
       store.committed(OTHER, 6, List.of("tx1"));
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L, "carol", 0L));
       purge(store, 7, List.of(), "others", Map.of("bob", 0L));
@@ -426,7 +429,7 @@ public abstract class TransientStoreContract {
       putWrites(store, 5, "unknown", "alice=2");
       putWrites(store, 5, "slow", "alice=3");
       putWrites(store, 9, "after", "alice=4");
-      store.put(OTHER, writes(5, "before", "secrets", "alice=1"), LONG, new TextWrites());
+      store.put(OTHER, writes(5, "before", "secrets", "alice=1"), LONG, WRITES);
       store.committed(CHANNEL, 6, List.of("before"));
       store.skippedTo(CHANNEL, 9);
       store.committed(CHANNEL, 9, List.of("slow"));
@@ -444,8 +447,8 @@ public abstract class TransientStoreContract {
   @DisplayName("data that was stored without WriteSets is purged")
   public void dataThatWereStoredWithoutTheirKeysArePurged() {
     try (TransientStore store = open(SPACE)) {
-      store.put(CHANNEL, writes(5, "tx1", "secrets", "alice=1 bob=1"), LONG);
-      store.put(CHANNEL, writes(5, "tx2", "secrets", "bob=2"), LONG);
+      store.put(CHANNEL, writes(5, "tx1", "secrets", "alice=1 bob=1"), LONG, WRITES);
+      store.put(CHANNEL, writes(5, "tx2", "secrets", "bob=2"), LONG, WRITES);
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
       purge(store, 7, List.of("tx2"), "secrets", Map.of("bob", 0L));
 
@@ -473,10 +476,9 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
 
-      Outcome outcome =
-          store.put(CHANNEL, writes(6, "tx2", "secrets", "alice=2"), LONG, new TextWrites());
+      Outcome outcome = store.put(CHANNEL, writes(6, "tx2", "secrets", "alice=2"), LONG, WRITES);
       assertThat(outcome)
-          .as("the result of put() with WriteSets, which a wrapper must forward")
+          .as("the result of put()")
           .isInstanceOfSatisfying(
               Outcome.Refused.class,
               refused -> assertThat(refused.detail()).contains("block 6", "purge"));
@@ -497,7 +499,7 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       store.committed(CHANNEL, 6, List.of("tx0", "tx1"));
       Lifetime brief = new Lifetime(1_000, 2);
-      store.put(CHANNEL, writes(5, "tx1", "secrets", "alice=1 bob=1"), brief, new TextWrites());
+      store.put(CHANNEL, writes(5, "tx1", "secrets", "alice=1 bob=1"), brief, WRITES);
       assertThat(store.txIdAt(CHANNEL, 6, 1)).contains("tx1");
       purge(store, 7, List.of(), "secrets", Map.of("alice", 0L));
       assertThat(writes(store, "tx1")).isEqualTo("bob=1");
@@ -532,7 +534,7 @@ public abstract class TransientStoreContract {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload other = inNamespace("other", writes(5, "tx1", "secrets", "alice=1 bob=1"));
       putWrites(store, 5, "tx1", "alice=1 bob=1");
-      store.put(CHANNEL, other, LONG, new TextWrites());
+      store.put(CHANNEL, other, LONG, WRITES);
 
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
 
@@ -586,8 +588,7 @@ public abstract class TransientStoreContract {
 
       PrivatePayload late = writes(5, "tx3", "secrets", "bob=2 alice=2");
 
-      assertThat(store.put(CHANNEL, late, LONG, new TextWrites()))
-          .isInstanceOf(Outcome.Refused.class);
+      assertThat(store.put(CHANNEL, late, LONG, WRITES)).isInstanceOf(Outcome.Refused.class);
     }
   }
 
@@ -596,7 +597,7 @@ public abstract class TransientStoreContract {
   void lateDataOfOtherCollectionsIsAccepted() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload late = writes(5, "tx2", "secrets", "alice=2");
-      WriteSets parser = new TextWrites();
+      WriteSets parser = WRITES;
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
 
       assertThat(
@@ -639,7 +640,7 @@ public abstract class TransientStoreContract {
     }
 
     private static Stream<String> writes(Bytes rwset) {
-      return Stream.of(rwset.toUtf8().split(" ")).filter(write -> !write.isEmpty());
+      return Stream.of(rwset.toUtf8().split(" ")).filter(write -> write.matches("\\w+=.*"));
     }
 
     private static Bytes keyHash(String write) {
@@ -662,7 +663,7 @@ public abstract class TransientStoreContract {
    * @param writes the writes, in the format {@code key=value key=value}
    */
   protected static void putWrites(TransientStore store, long height, String txId, String writes) {
-    assertThat(store.put(CHANNEL, writes(height, txId, "secrets", writes), LONG, new TextWrites()))
+    assertThat(store.put(CHANNEL, writes(height, txId, "secrets", writes), LONG, WRITES))
         .isEqualTo(new Outcome.Kept());
   }
 
@@ -693,7 +694,7 @@ public abstract class TransientStoreContract {
 
   private static void purge(TransientStore store, long block, List<Purge> purges) {
     try {
-      store.purge(CHANNEL, block, purges, new TextWrites());
+      store.purge(CHANNEL, block, purges, WRITES);
     } catch (UnsupportedOperationException unable) {
       Assumptions.abort(unable.getMessage());
     }
@@ -719,8 +720,8 @@ public abstract class TransientStoreContract {
     PrivatePayload data = writes(5, "tx1", "secrets", "alice=1");
     List<Runnable> calls =
         List.of(
-            () -> store.put(CHANNEL, data, LONG),
-            () -> store.put(CHANNEL, data, LONG, new TextWrites()),
+            () -> store.put(CHANNEL, data, LONG, WRITES),
+            () -> store.put(CHANNEL, data, LONG, WRITES),
             () -> store.committed(CHANNEL, 7, List.of("tx1")),
             () -> store.txIdAt(CHANNEL, 7, 0));
     try (store) {
@@ -739,7 +740,7 @@ public abstract class TransientStoreContract {
       IntStream.range(0, 200)
           .parallel()
           .forEach(i -> {
-            store.put(CHANNEL, data("tx" + i, "secrets", 5, 100), LONG);
+            store.put(CHANNEL, data("tx" + i, "secrets", 5, 100), LONG, WRITES);
             store.committed(CHANNEL, i, List.of("tx" + i));
           });
       for (int i = 0; i < 200; i++) {
@@ -770,7 +771,7 @@ public abstract class TransientStoreContract {
 
   private static List<Boolean> putLarge(TransientStore store, String... txIds) {
     return Stream.of(txIds)
-        .map(txId -> store.put(CHANNEL, data(txId, "secrets", 5, LARGE), LONG))
+        .map(txId -> store.put(CHANNEL, data(txId, "secrets", 5, LARGE), LONG, WRITES))
         .map(outcome -> outcome instanceof Outcome.Kept)
         .toList();
   }

@@ -2,13 +2,11 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.Sha256;
-import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -219,6 +217,15 @@ abstract class TransportTlsContract extends ByteStreamContract {
 
   // ---- the fixture
 
+  /**
+   * Returns whether the transport starts with a certificate that is invalid, for example because it
+   * has expired. The default is true. Otherwise, the contract cannot create the impostors that a
+   * dialing transport must reject, and skips those tests.
+   */
+  protected boolean presentsInvalidCertificates() {
+    return true;
+  }
+
   final void assumeTls() {
     assumeTrue(secured(), "the transport does not use TLS");
   }
@@ -253,14 +260,8 @@ abstract class TransportTlsContract extends ByteStreamContract {
 
   private void assertDialsOnlyTheFirst(CommStation valid, TlsCredentials invalid) {
     assertDials(alice(), valid, "a server with a valid certificate");
-    CommStation impostor;
-    try {
-      impostor = start(invalid);
-    } catch (CommException e) {
-      impostor =
-          abort("the transport refuses to present an invalid certificate: " + e.getMessage());
-    }
-    assertDoesNotDial(alice(), impostor, "a server with an invalid certificate");
+    assumeTrue(presentsInvalidCertificates(), "presentsInvalidCertificates() returns false");
+    assertDoesNotDial(alice(), start(invalid), "a server with an invalid certificate");
   }
 
   private void assertHashes(TlsAuthority issuer) throws IOException {

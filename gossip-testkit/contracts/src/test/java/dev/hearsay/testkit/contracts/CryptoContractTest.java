@@ -8,14 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.policy.Principal.Role;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -40,28 +36,6 @@ final class CryptoContractTest {
     @Override
     public CryptoAdapter create(ConfiguredNode node) {
       return CryptoAdapter.of(OmittingCrypto.orRefuse(() -> new OmittingCrypto(omitted, node)));
-    }
-  }
-
-  /** Wraps a correct adapter, and forwards every method except one default method. */
-  private record Inheriting(String inherited) implements CryptoProvider {
-    @Override
-    public String name() {
-      return "inheriting";
-    }
-
-    @Override
-    public CryptoAdapter create(ConfiguredNode node) {
-      CryptoAdapter correct = new Provider(Omission.NONE).create(node);
-      InvocationHandler handler =
-          (proxy, method, arguments) ->
-              method.getName().equals(inherited)
-                  ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                  : method.invoke(correct.service(), arguments);
-      Class<MessageCryptoService> port = MessageCryptoService.class;
-      Object wrapper =
-          Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler);
-      return new CryptoAdapter(port.cast(wrapper), correct.advisor(), correct.channels());
     }
   }
 
@@ -110,25 +84,6 @@ final class CryptoContractTest {
     assertThatThrownBy(() -> omitted.test.accept(contract))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(omitted.words);
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void wrapperThatInheritsASecurityCheckFails(SecurityCheck check, @TempDir Path directory) {
-    CryptoContract contract = contract(new Inheriting(check.method()), Set.of(), directory);
-
-    assertThatThrownBy(contract::everySecurityCheckIsImplemented)
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("MessageCryptoService." + check.method());
-  }
-
-  @Test
-  void wrapperThatInheritsVerifyPresentFails(@TempDir Path directory) {
-    CryptoContract contract = contract(new Inheriting("verifyPresent"), Set.of(), directory);
-
-    assertThatThrownBy(contract::earlierConfigurationVerifiesOnlyItsBlocks)
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("after verifyPresent()");
   }
 
   @Test

@@ -5,15 +5,11 @@ package dev.hearsay.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -49,7 +45,7 @@ class GossipMetricsContractTest {
   @Test
   void aListenerThatThrowsForOneKindIsDetected() {
     GossipMetricsContract contract =
-        new Contract(event -> require(!(event instanceof GossipEvent.InvisibleAbroad)));
+        new Contract(event -> require(!(event instanceof GossipEvent.HiddenFromOtherOrgs)));
 
     assertThatThrownBy(contract::everyEventTypeIsAccepted).isInstanceOf(AssertionError.class);
   }
@@ -113,12 +109,12 @@ class GossipMetricsContractTest {
 
   /** A bug in a method other than {@code on}, and the contract test that finds it. */
   enum Bug {
-    REQUIRES_AN_EXTERNAL_ENDPOINT(GossipMetricsContract::everyOtherReportIsAccepted),
-    REQUIRES_AN_ORDERER(GossipMetricsContract::everyOtherReportIsAccepted),
-    REMOVES_ONLY_REACHED_SEEDS(GossipMetricsContract::everyOtherReportIsAccepted),
-    MISSES_A_DELIVERY_END(GossipMetricsContract::everyOtherReportIsAccepted),
-    READS_THE_BACKLOG_AS_SIGNED(GossipMetricsContract::everyOtherReportIsAccepted),
-    PARSES_SEED_ENDPOINTS(GossipMetricsContract::otherReportsAcceptMalformedEndpoints),
+    REQUIRES_AN_EXTERNAL_ENDPOINT(GossipMetricsContract::everyEventTypeIsAccepted),
+    REQUIRES_AN_ORDERER(GossipMetricsContract::everyEventTypeIsAccepted),
+    REMOVES_ONLY_REACHED_SEEDS(GossipMetricsContract::everyEventTypeIsAccepted),
+    MISSES_A_DELIVERY_END(GossipMetricsContract::everyEventTypeIsAccepted),
+    READS_THE_BACKLOG_AS_SIGNED(GossipMetricsContract::everyEventTypeIsAccepted),
+    PARSES_SEED_ENDPOINTS(GossipMetricsContract::arbitraryTextIsAccepted),
     IS_CONFINED_TO_ONE_THREAD(GossipMetricsContract::everyKindOfReportIsAcceptedConcurrently);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
@@ -189,43 +185,29 @@ class GossipMetricsContractTest {
     }
 
     @Override
-    public void memberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
-      require(bug != Bug.REQUIRES_AN_EXTERNAL_ENDPOINT || external.isDialable());
-      owner.compareAndSet(null, Thread.currentThread());
-      require(bug != Bug.IS_CONFINED_TO_ONE_THREAD || Thread.currentThread().equals(owner.get()));
-    }
-
-    @Override
-    public void seedReached(Endpoint seed, GossipEvent.SeedKind kind, PkiId peer) {
-      require(bug != Bug.PARSES_SEED_ENDPOINTS || seed.isDialable());
-      seeds.add(seed);
-    }
-
-    @Override
-    public void seedRemoved(Endpoint seed, GossipEvent.SeedKind kind) {
-      require(seeds.remove(seed) || bug != Bug.REMOVES_ONLY_REACHED_SEEDS);
-    }
-
-    @Override
-    public void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {
-      require(bug != Bug.REQUIRES_AN_ORDERER || orderer.isDialable());
-    }
-
-    @Override
-    public void ordererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause) {
-      require(bug != Bug.MISSES_A_DELIVERY_END || cause != DeliveryEnd.LAGGING);
-    }
-
-    @Override
-    public void backfilling(ChannelId channel, long remaining) {
-      require(bug != Bug.READS_THE_BACKLOG_AS_SIGNED || remaining >= 0);
-    }
-
-    @Override
     public void on(GossipEvent event) {
       behavior.accept(event);
-      if (event instanceof GossipEvent.MessageSent) {
-        messagesSent.incrementAndGet();
+      switch (event) {
+        case GossipEvent.MessageSent sent -> messagesSent.incrementAndGet();
+        case GossipEvent.MemberUpdated member -> {
+          require(bug != Bug.REQUIRES_AN_EXTERNAL_ENDPOINT || member.external().isDialable());
+          owner.compareAndSet(null, Thread.currentThread());
+          require(
+              bug != Bug.IS_CONFINED_TO_ONE_THREAD || Thread.currentThread().equals(owner.get()));
+        }
+        case GossipEvent.SeedReached seed -> {
+          require(bug != Bug.PARSES_SEED_ENDPOINTS || seed.endpoint().isDialable());
+          seeds.add(seed.endpoint());
+        }
+        case GossipEvent.SeedRemoved seed ->
+            require(seeds.remove(seed.endpoint()) || bug != Bug.REMOVES_ONLY_REACHED_SEEDS);
+        case GossipEvent.Fetching fetching ->
+            require(bug != Bug.REQUIRES_AN_ORDERER || fetching.orderer().isDialable());
+        case GossipEvent.OrdererFailed failed ->
+            require(bug != Bug.MISSES_A_DELIVERY_END || failed.cause() != DeliveryEnd.LAGGING);
+        case GossipEvent.Backfilling backfill ->
+            require(bug != Bug.READS_THE_BACKLOG_AS_SIGNED || backfill.remaining() >= 0);
+        default -> {}
       }
     }
   }

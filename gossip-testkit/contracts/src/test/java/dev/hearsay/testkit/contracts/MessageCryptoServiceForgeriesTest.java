@@ -3,6 +3,7 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.policy.Principal.Role;
@@ -108,6 +109,21 @@ final class MessageCryptoServiceForgeriesTest {
     @Override
     protected Optional<Bytes> blockWithoutData() {
       return Optional.of(signed.encode(TestBlock.HEADER, TestBlock.METADATA));
+    }
+
+    @Override
+    protected Optional<Bytes> nextBlock() {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Optional<SignedData> signatureOfAdministrator() {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Optional<ChannelConfig> configurationWithOtherMembers() {
+      return Optional.empty();
     }
 
     @Override

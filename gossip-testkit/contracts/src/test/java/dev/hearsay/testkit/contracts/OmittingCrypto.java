@@ -22,6 +22,7 @@ import dev.hearsay.domain.policy.Principal.InUnit;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -299,6 +300,11 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
     return omitted == Omission.OWN_LOW_S
         ? key.algorithm().sign(key.pair().getPrivate(), message)
         : key.sign(message);
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
   }
 
   private void checkSignature(

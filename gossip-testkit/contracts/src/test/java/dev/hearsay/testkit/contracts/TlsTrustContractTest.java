@@ -148,6 +148,11 @@ class TlsTrustContractTest {
         }
         return bug == Bug.RESUMES_SESSIONS && sessions.contains(authority);
       }
+
+      @Override
+      public List<Bytes> configured() {
+        return List.of();
+      }
     }
   }
 }

@@ -43,6 +43,11 @@ public final class KeylessBlockFormat implements BlockFormat {
     return KeylessBlock.parse(block).flatMap(KeylessTransaction::in);
   }
 
+  @Override
+  public Optional<Long> numberOf(Bytes header) {
+    return summarize(header).map(BlockSummary::number);
+  }
+
   private static Optional<KeylessConfig> configIn(Bytes block) {
     KeylessBlock read =
         KeylessBlock.parse(block).orElseThrow(() -> new InvalidConfigException("not a block"));

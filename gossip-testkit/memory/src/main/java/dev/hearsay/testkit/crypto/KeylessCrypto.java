@@ -15,6 +15,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -175,6 +176,11 @@ public final class KeylessCrypto
   @Override
   public Bytes sign(Bytes message) {
     return authority.signature(self.identity(), message);
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
   }
 
   @Override

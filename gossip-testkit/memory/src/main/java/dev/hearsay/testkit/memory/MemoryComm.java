@@ -11,6 +11,7 @@ import dev.hearsay.domain.port.LinkEnd;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #write} tells the caller to wait, but does not prevent further writes. The listener is
  * called under the network's lock, and never from within another callback.
  */
-public final class MemoryComm implements Comm, Comm.Resolver {
+public final class MemoryComm implements Comm {
 
   private final MemoryNetwork network;
   private final String name;
@@ -46,8 +47,18 @@ public final class MemoryComm implements Comm, Comm.Resolver {
 
   /** Returns no addresses, because each name in a memory network belongs to one node. */
   @InternalApi
+  /** Returns Fabric's limit, whatever the network allows receivers to accept. */
   @Override
-  public List<String> addressesOf(Endpoint shared) {
+  public int maxMessageBytes() {
+    return MemoryNetwork.DEFAULT_LARGEST_MESSAGE;
+  }
+
+  @Override
+  public Optional<Resolver> resolver() {
+    return Optional.of(this::addressesOf);
+  }
+
+  private List<String> addressesOf(Endpoint shared) {
     return List.of();
   }
 

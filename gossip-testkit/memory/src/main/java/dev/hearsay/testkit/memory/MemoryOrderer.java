@@ -2,10 +2,10 @@
 package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@
 package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import java.util.ArrayDeque;
@@ -50,9 +50,10 @@ final class MemoryOrdererClient implements OrdererClient {
       this.orderer = orderer;
       this.channel = request.channel();
       this.content = request.content();
-      this.isNewestOnly = request.asksForNewest();
-      this.next = request.first();
-      if (isNewestOnly) {
+      this.isNewestOnly = request instanceof DeliverRequest.NewestHeader;
+      if (request instanceof DeliverRequest.Range range) {
+        next = range.first();
+      } else {
         end = orderer.height(channel);
         next = Math.max(0, end - 1);
       }

@@ -8,7 +8,7 @@ import static dev.hearsay.testkit.crypto.KeylessFixture.ORG3;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.testkit.contracts.SecurityAdvisorContract;
 
-final class KeylessAdvisorTest extends SecurityAdvisorContract {
+class KeylessAdvisorTest extends SecurityAdvisorContract {
 
   @Override
   protected World world() {

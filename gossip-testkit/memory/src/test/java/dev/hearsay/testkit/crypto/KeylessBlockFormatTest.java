@@ -4,7 +4,7 @@ package dev.hearsay.testkit.crypto;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.testkit.contracts.BlockFormatContract;
 
-final class KeylessBlockFormatTest extends BlockFormatContract {
+class KeylessBlockFormatTest extends BlockFormatContract {
 
   @Override
   protected BlockFormat format() {

@@ -11,7 +11,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.testkit.contracts.ChannelConfigurationsContract;
 import java.util.List;
 
-final class KeylessChannelsTest extends ChannelConfigurationsContract {
+class KeylessChannelsTest extends ChannelConfigurationsContract {
 
   @Override
   protected World world() {

@@ -16,14 +16,13 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class KeylessCryptoTest extends MessageCryptoServiceContract {
+class KeylessCryptoTest extends MessageCryptoServiceContract {
 
   private static final Instant EARLIER = Instant.parse("2020-01-01T00:00:00Z");
 
@@ -82,11 +81,6 @@ final class KeylessCryptoTest extends MessageCryptoServiceContract {
             KeylessFixture.ORDERERS,
             3,
             Bytes.utf8("transactions")));
-  }
-
-  @Test
-  void noSecurityCheckIsMissing() {
-    assertThat(SecurityCheck.missingFrom(world().own())).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.crypto;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -12,9 +13,11 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.ForwardingCryptoService;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -78,11 +81,19 @@ final class MessageCryptoServiceContractTest {
     Contract contract =
         new Contract(null) {
           @Override
-          public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
-            OrgId org = self().org();
+          public Optional<LedgerCrypto> ledgerCrypto() {
             return Optional.of(
-                new Peers(
-                    signatures.stream().map(each -> new Peers.Peer(org, each.signer())).toList()));
+                new ForwardingCryptoService(world().other()) {
+                  @Override
+                  public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
+                    OrgId org = self().org();
+                    return Optional.of(
+                        new Peers(
+                            signatures.stream()
+                                .map(each -> new Peers.Peer(org, each.signer()))
+                                .toList()));
+                  }
+                });
           }
         };
 
@@ -91,45 +102,27 @@ final class MessageCryptoServiceContractTest {
   }
 
   @Test
-  void theTestsOfAMissingCheckAreSkippedWithTheReason() {
-    Contract contract = new Contract(null);
-
-    assertSkipped(
-        contract::signersAreMembersWithValidSignaturesEachOnce,
-        SecurityCheck.ADMIN_SIGNATURES.warning());
-    assertSkipped(
-        contract::onlyAnAdministratorSignsAsAdministrator,
-        SecurityCheck.ADMIN_SIGNATURES.warning());
-    assertSkipped(contract::onlyAPeerHasThePeerRole, SecurityCheck.MEMBER_ROLES.warning());
-    assertSkipped(
-        contract::aBlockContainsTheHashOfThePreviousOne, SecurityCheck.HASH_CHAIN.warning());
-    assertSkipped(contract::aMalformedBlockHasNoHashes, SecurityCheck.HASH_CHAIN.warning());
-    assertSkipped(
-        contract::aHeaderIsVerifiedWithoutTheDataOfItsBlock,
-        SecurityCheck.BLOCK_WITHHOLDING.warning());
-    assertSkipped(
-        contract::anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased,
-        SecurityCheck.HISTORICAL_CONFIGURATION.warning());
-  }
-
-  @Test
-  void aTestWithoutItsInputIsSkippedWithTheMethodToOverride() {
-    Contract contract =
+  void testIsSkippedOnlyForWhatTheAuthorHasLeftEmpty() {
+    Contract bare =
         new Contract(null) {
           @Override
-          public BlockVerdict verifyHeader(ChannelId channel, long number, Bytes header) {
-            return verifyBlock(channel, number, header);
+          public Optional<LedgerCrypto> ledgerCrypto() {
+            return Optional.empty();
           }
         };
 
-    assertSkipped(contract::aHeaderIsVerifiedWithoutTheDataOfItsBlock, "blockWithoutData()");
+    assertSkipped(
+        new Contract(null)::aHeaderIsVerifiedWithoutTheDataOfItsBlock,
+        "blockWithoutData() returns empty");
+    assertSkipped(
+        bare::signersAreMembersWithValidSignaturesEachOnce, "ledgerCrypto() returns empty");
   }
 
   private static void assertSkipped(ThrowingCallable test, String reason) {
     assertThatThrownBy(test).isInstanceOf(TestAbortedException.class).hasMessageContaining(reason);
   }
 
-  /** The contract for an adapter that implements only the mandatory methods, and has one bug. */
+  /** The contract for an adapter that has one bug. */
   private static class Contract extends MessageCryptoServiceContract
       implements MessageCryptoService {
     private final @Nullable Bug bug;
@@ -152,6 +145,46 @@ final class MessageCryptoServiceContractTest {
           w.expiredAt(),
           w.forged(),
           w.block());
+    }
+
+    @Override
+    protected Optional<Bytes> nextBlock() {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Optional<Bytes> blockWithoutData() {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Optional<SignedData> signatureOfAdministrator() {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Optional<SignedData> signatureOfRevokedMember() {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Optional<ChannelConfig> configurationWithOtherMembers() {
+      return Optional.empty();
+    }
+
+    @Override
+    public BlockLink linkOf(Bytes block) {
+      return correct.linkOf(block);
+    }
+
+    @Override
+    public Optional<CertificateDates> certificateDates() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<LedgerCrypto> ledgerCrypto() {
+      return correct.ledgerCrypto();
     }
 
     @Override

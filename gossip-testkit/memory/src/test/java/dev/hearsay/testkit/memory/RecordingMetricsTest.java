@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.event.GossipEvent.InvisibleAbroad;
+import dev.hearsay.domain.event.GossipEvent.HiddenFromOtherOrgs;
 import dev.hearsay.domain.event.GossipEvent.SignaturesChecked;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
@@ -41,22 +41,22 @@ class RecordingMetricsTest extends GossipMetricsContract {
   void eventsOfOneTypeCanBeSelected() {
     RecordingMetrics recording = new RecordingMetrics();
     recording.on(new SignaturesChecked(1));
-    recording.on(new InvisibleAbroad());
+    recording.on(new HiddenFromOtherOrgs());
 
-    assertThat(recording.events(InvisibleAbroad.class)).hasSize(1);
-    assertThat(recording.count(InvisibleAbroad.class)).isEqualTo(1);
+    assertThat(recording.events(HiddenFromOtherOrgs.class)).hasSize(1);
+    assertThat(recording.count(HiddenFromOtherOrgs.class)).isEqualTo(1);
     assertThat(recording.count(GossipEvent.SigningFailed.class)).isZero();
   }
 
   @Test
   void clearRemovesEventsAndCounts() {
     RecordingMetrics recording = new RecordingMetrics();
-    recording.on(new InvisibleAbroad());
+    recording.on(new HiddenFromOtherOrgs());
 
     recording.clear();
 
     assertThat(recording.events()).isEmpty();
-    assertThat(recording.count(InvisibleAbroad.class)).isZero();
+    assertThat(recording.count(HiddenFromOtherOrgs.class)).isZero();
   }
 
   @Test

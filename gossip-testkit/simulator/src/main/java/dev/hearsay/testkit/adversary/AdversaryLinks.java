@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.testkit.memory.MemoryComm;
 import dev.hearsay.testkit.simulation.SimulatedNode;
@@ -149,4 +150,16 @@ final class AdversaryLinks implements CommListener {
 
   @Override
   public void refused(Rejection reason, String remoteHost, String detail) {}
+
+  @Override
+  public void receiving(LinkId link, int bytes) {}
+
+  @Override
+  public void tlsFailed(LinkId link, TlsFailure cause) {}
+
+  @Override
+  public void deliverCalled(String remoteHost) {}
+
+  @Override
+  public void acceptFailed(String detail) {}
 }

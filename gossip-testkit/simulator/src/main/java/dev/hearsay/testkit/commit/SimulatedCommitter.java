@@ -21,6 +21,7 @@ import dev.hearsay.application.startup.ReadinessMonitor;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
+import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.delivery.DeliverySettings;
@@ -112,7 +113,7 @@ public final class SimulatedCommitter {
   private final List<Slowdown> slowConsumers = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
   private DeliveryClientSettings delivery;
-  private CommitListener consumer = new CommitListener() {};
+  private CommitListener consumer = new CommitListener.Ignoring();
   private long requiredFrom = BlockNumbers.HIGHEST;
   private boolean keepsLedger = true;
   private OrderedChain.Join joinBlock;
@@ -632,6 +633,12 @@ public final class SimulatedCommitter {
             at(Step.AFTER_RECONFIGURATION);
           });
     }
+
+    @Override
+    public void startsAfter(ChannelId name, long joinBlock) {}
+
+    @Override
+    public void skipped(ChannelId name, BlockRange blocks) {}
 
     @Override
     public void committing(ChannelId name, long number, Bytes block) {

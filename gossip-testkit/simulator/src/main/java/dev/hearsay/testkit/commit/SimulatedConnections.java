@@ -3,16 +3,16 @@ package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliverySettings;
-import dev.hearsay.domain.delivery.ProbeListener;
-import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.delivery.SilentConnections;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Progress;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -80,6 +80,15 @@ final class SimulatedConnections implements OrdererClient {
           public void ended(long number, DeliveryEnd cause, String detail) {
             find(number).ifPresent(delivery -> delivery.sendEnd(cause, detail));
           }
+
+          @Override
+          public void receiving(long delivery, int bytes) {}
+
+          @Override
+          public void tlsFailed(long delivery, TlsFailure cause) {}
+
+          @Override
+          public void probed(long delivery, Finding finding) {}
         });
   }
 
@@ -160,7 +169,7 @@ final class SimulatedConnections implements OrdererClient {
     /** The number of blocks that are on their way. */
     private int transfers;
 
-    private long nextBlock;
+    private long arrived;
     private boolean isConnected;
     private boolean hasPartialBlock;
     private Runnable afterTransfer = () -> {};
@@ -168,7 +177,6 @@ final class SimulatedConnections implements OrdererClient {
     Delivery(long number, DeliverRequest request, Connection connection) {
       this.number = number;
       this.request = request;
-      this.nextBlock = request.first();
       this.connection = connection;
     }
 
@@ -204,7 +212,7 @@ final class SimulatedConnections implements OrdererClient {
           () ->
               onArrival(() -> {
                 hasPartialBlock = true;
-                connection.outlastsDeliveries |= !request.asksForNewest();
+                connection.outlastsDeliveries |= request instanceof DeliverRequest.Range;
                 orderers.countSent(Progress.STEP_BYTES);
                 listener().receiving(number, Progress.STEP_BYTES);
                 sendRest(block, bytes - Progress.STEP_BYTES);
@@ -213,8 +221,8 @@ final class SimulatedConnections implements OrdererClient {
 
     private void completed(Bytes block, int lastBytes) {
       hasPartialBlock = false;
-      nextBlock++;
-      connection.outlastsDeliveries |= !request.asksForNewest();
+      arrived++;
+      connection.outlastsDeliveries |= request instanceof DeliverRequest.Range;
       orderers.countSent(lastBytes);
       listener().received(number, block);
       if (--transfers == 0) {
@@ -231,7 +239,7 @@ final class SimulatedConnections implements OrdererClient {
     }
 
     void report(Finding finding) {
-      ProbeListener.report(listener(), number, finding);
+      listener().probed(number, finding);
     }
 
     void timeOut() {
@@ -350,9 +358,7 @@ final class SimulatedConnections implements OrdererClient {
     public List<DeliverRequest> partialBlocks() {
       return deliveries().stream()
           .filter(delivery -> delivery.hasPartialBlock)
-          .map(delivery ->
-              new DeliverRequest(
-                  delivery.request.channel(), delivery.nextBlock, delivery.request.content()))
+          .map(delivery -> delivery.request.after(delivery.arrived))
           .toList();
     }
 

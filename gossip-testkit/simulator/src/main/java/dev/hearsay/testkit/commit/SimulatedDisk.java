@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
@@ -208,4 +209,9 @@ public final class SimulatedDisk implements BackfillableLedger {
    */
   @Override
   public void close() {}
+
+  @Override
+  public OptionalLong firstAppended() {
+    return OptionalLong.empty();
+  }
 }

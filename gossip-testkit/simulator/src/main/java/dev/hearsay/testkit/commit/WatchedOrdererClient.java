@@ -2,13 +2,13 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,8 +29,10 @@ final class WatchedOrdererClient implements OrdererClient {
     private long next;
 
     Open(DeliverRequest request) {
-      this.next = request.first();
-      this.isWatch = request.content() == Content.HEADERS && next != BlockNumbers.HIGHEST;
+      this.next =
+          request instanceof DeliverRequest.Range range ? range.first() : BlockNumbers.HIGHEST;
+      this.isWatch =
+          request instanceof DeliverRequest.Range && request.content() == Content.HEADERS;
     }
   }
 
@@ -47,7 +49,7 @@ final class WatchedOrdererClient implements OrdererClient {
   @Override
   public void start(OrdererListener listener) {
     client.start(
-        new ProbeListener() {
+        new OrdererListener() {
           @Override
           public void received(long delivery, Bytes block) {
             Open open = deliveries.get(delivery);
@@ -65,7 +67,7 @@ final class WatchedOrdererClient implements OrdererClient {
 
           @Override
           public void probed(long delivery, Finding finding) {
-            ProbeListener.report(listener, delivery, finding);
+            listener.probed(delivery, finding);
           }
 
           @Override
@@ -73,6 +75,9 @@ final class WatchedOrdererClient implements OrdererClient {
             deliveries.remove(delivery);
             listener.ended(delivery, cause, detail);
           }
+
+          @Override
+          public void tlsFailed(long delivery, TlsFailure cause) {}
         });
   }
 

@@ -50,7 +50,8 @@ final class TightSettings {
         push(usual.push()),
         trust(usual.trust(), members),
         channels(usual.channels(), members),
-        usual.service().withUnread(new Load(20, QUEUE_BYTES)));
+        usual.service().withUnread(new Load(20, QUEUE_BYTES)),
+        usual.features());
   }
 
   private static ConnectionSettings connections(ConnectionSettings usual) {

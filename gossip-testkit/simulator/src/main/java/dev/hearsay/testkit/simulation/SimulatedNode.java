@@ -9,8 +9,8 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
@@ -27,13 +27,14 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.ForwardingComm;
+import dev.hearsay.domain.port.ForwardingCommListener;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
-import dev.hearsay.testkit.memory.ForwardingListener;
 import dev.hearsay.testkit.memory.MemoryComm;
 import dev.hearsay.testkit.memory.ZeroRunCompressor;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public final class SimulatedNode {
   private final List<Predicate<Envelope>> outboundFilters = new ArrayList<>();
   private SelfDescription self;
   private NodeSettings settings;
-  private InternalSettings internalSettings = InternalSettings.defaults();
+
   private StrategyProvider strategies;
   private Duration stepTime = Duration.ZERO;
   private CpuCost cpuCost = CpuCost.NONE;
@@ -183,10 +184,9 @@ public final class SimulatedNode {
     strategies = other.push().strategyProvider();
   }
 
-  /** Changes the node's internal settings, effective at the next start. */
-  @InternalApi
-  public void configureInternal(Consumer<InternalSettings.Builder> changes) {
-    internalSettings = internalSettings.with(changes);
+  /** Changes the node's optional features, effective at the next start. */
+  public void configureFeatures(Consumer<FeatureSettings.Builder> changes) {
+    settings = settings.with(settings.features().with(changes));
   }
 
   // ---- start and stop
@@ -233,23 +233,16 @@ public final class SimulatedNode {
             this::told);
     NodePorts ports =
         new NodePorts(
-            new FilteredComm(transport),
-            simulation.codec(),
-            cryptoWrapper.apply(keyless),
-            advisorWrapper.apply(keyless),
-            keyless,
-            certificates -> {},
-            this::emitted);
-    GossipNode created =
-        new GossipNode(
-            settings,
-            internalSettings,
-            strategies,
-            self,
-            ports,
-            environment,
-            new ZeroRunCompressor(),
-            clock.now());
+                new FilteredComm(transport),
+                simulation.codec(),
+                cryptoWrapper.apply(keyless),
+                advisorWrapper.apply(keyless),
+                keyless,
+                TlsTrust.NONE,
+                this::emitted)
+            .withCompressor(new ZeroRunCompressor())
+            .withStrategy(strategies);
+    GossipNode created = new GossipNode(settings, self, ports, environment, clock.now());
     created.readBlocksFrom(this::ledgerOf);
     return created;
   }
@@ -538,14 +531,14 @@ public final class SimulatedNode {
   }
 
   /** A transport that discards the envelopes matched by the outbound filters. */
-  private final class FilteredComm extends ForwardingComm implements Comm.Resolver {
+  private final class FilteredComm extends ForwardingComm {
     FilteredComm(Comm comm) {
       super(comm);
     }
 
     @Override
-    public List<String> addressesOf(Endpoint seed) {
-      return simulation.network().addressesOf(seed);
+    public Optional<Resolver> resolver() {
+      return Optional.of(simulation.network()::addressesOf);
     }
 
     @Override
@@ -560,16 +553,9 @@ public final class SimulatedNode {
   }
 
   /** A listener that reports envelopes to observers before the node receives them. */
-  private final class ReceivedReports implements ForwardingListener {
-    private final CommListener target;
-
+  private final class ReceivedReports extends ForwardingCommListener {
     ReceivedReports(CommListener target) {
-      this.target = target;
-    }
-
-    @Override
-    public CommListener target() {
-      return target;
+      super(target);
     }
 
     @Override
@@ -578,13 +564,13 @@ public final class SimulatedNode {
         received.add(envelope);
       }
       simulation.listeners().forEach(listener -> listener.received(SimulatedNode.this, envelope));
-      target.received(link, envelope);
+      super.received(link, envelope);
     }
 
     @Override
     public void receiving(LinkId link, int bytes) {
       if (seesProgress) {
-        target.receiving(link, bytes);
+        super.receiving(link, bytes);
       }
     }
   }

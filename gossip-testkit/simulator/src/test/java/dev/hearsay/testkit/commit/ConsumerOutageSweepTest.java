@@ -228,7 +228,7 @@ final class ConsumerOutageSweepTest {
       reader.removeLedger();
     }
     reader.consume(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void skipped(ChannelId channel, BlockRange blocks) {
             skipped.add(blocks);

@@ -9,7 +9,7 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.contracts.BackfillableLedgerContract;
 import org.junit.jupiter.api.Test;
 
-final class SimulatedDiskTest extends BackfillableLedgerContract {
+public class SimulatedDiskTest extends BackfillableLedgerContract {
 
   private final SimulatedDisk disk = new SimulatedDisk();
 

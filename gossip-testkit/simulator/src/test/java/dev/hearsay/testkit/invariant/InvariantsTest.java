@@ -267,7 +267,7 @@ class InvariantsTest {
 
     invariant.sent(sentByAuthor(new Content.Empty()));
     fixture.assertOneViolation(invariant);
-    invariant.emitted(fixture.node, new GossipEvent.InvisibleAbroad());
+    invariant.emitted(fixture.node, new GossipEvent.HiddenFromOtherOrgs());
     invariant.told(fixture.node, new Output.Delivered(1, fixture.delivery(1, BLOCK)));
     assertThat(fixture.violations()).hasSize(3);
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +203,11 @@ class BackfillableLedgerContractTest {
     public void close() {
       atRestart.forEach(Runnable::run);
       atRestart.clear();
+    }
+
+    @Override
+    public OptionalLong firstAppended() {
+      return OptionalLong.empty();
     }
   }
 }

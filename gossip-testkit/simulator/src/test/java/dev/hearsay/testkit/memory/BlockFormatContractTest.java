@@ -140,6 +140,11 @@ class BlockFormatContractTest {
       return correct.configTransaction(block).map(BuggyTransaction::new);
     }
 
+    @Override
+    public Optional<Long> numberOf(Bytes header) {
+      return summarize(header).map(BlockSummary::number);
+    }
+
     private final class BuggyTransaction implements ConfigTransaction {
       private final ConfigTransaction own;
 

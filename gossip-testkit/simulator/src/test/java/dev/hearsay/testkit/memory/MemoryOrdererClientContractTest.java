@@ -2,9 +2,9 @@
 package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.testkit.contracts.OrdererClientContract;
 import dev.hearsay.testkit.contracts.OrdererStation;
@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Blocks of simulated orderers arrive in virtual time. */
-class MemoryOrdererClientContractTest extends OrdererClientContract {
+public class MemoryOrdererClientContractTest extends OrdererClientContract {
 
   private final KeylessAuthority authority = new KeylessAuthority("contract");
   private final EventQueue events = new EventQueue(Instant.EPOCH);

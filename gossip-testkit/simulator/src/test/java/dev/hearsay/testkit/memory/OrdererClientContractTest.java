@@ -2,11 +2,12 @@
 package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.contracts.OrdererClientContract;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,7 @@ class OrdererClientContractTest {
     REJECTS_LARGE_BLOCKS("largeBlockArrives"),
     REPORTS_EVERY_END_AS_NOT_FOUND("everyStatusIsReportedEvenIfNoBlockWasRequested"),
     IGNORES_CANCEL("canceledDeliveryReportsNothingMore"),
+    STARTS_THE_NEWEST_HEADER_AT_ZERO("newestHeaderIsOneBlock"),
     EXCLUDES_THE_LAST_BLOCK("rangeIncludesItsLastBlock"),
     REJECTS_HEADER_REQUESTS("headersAreDeliveredAlongsideBlocks"),
     KEEPS_THE_FIRST_CONTENT_TYPE("headersAreDeliveredAlongsideBlocks"),
@@ -119,24 +121,26 @@ class OrdererClientContractTest {
           firstContent = request.content();
         }
         running.add(delivery);
-        correct.deliver(
-            delivery,
-            isTrusted ? orderer : nobody(),
-            new DeliverRequest(
-                request.channel(),
-                has(Bug.STARTS_AT_BLOCK_ZERO) ? 0 : request.first(),
-                has(Bug.KEEPS_THE_FIRST_CONTENT_TYPE) ? firstContent : request.content()));
+        correct.deliver(delivery, isTrusted ? orderer : nobody(), changed(delivery, request));
         if (has(Bug.REJECTS_HEADER_REQUESTS) && request.content() == Content.HEADERS) {
           end(delivery, DeliveryEnd.BAD_REQUEST);
         }
       }
 
-      @Override
-      public void deliverThrough(
-          long delivery, Orderer orderer, DeliverRequest request, long last) {
+      private DeliverRequest changed(long delivery, DeliverRequest request) {
+        if (!(request instanceof DeliverRequest.Range range)) {
+          return has(Bug.STARTS_THE_NEWEST_HEADER_AT_ZERO)
+              ? DeliverRequest.from(request.channel(), 0, Content.HEADERS)
+              : request;
+        }
         remaining.put(
-            delivery, last - request.first() + (has(Bug.EXCLUDES_THE_LAST_BLOCK) ? 0 : 1));
-        deliver(delivery, orderer, request);
+            delivery, range.last() - range.first() + (has(Bug.EXCLUDES_THE_LAST_BLOCK) ? 0 : 1));
+        return DeliverRequest.from(
+            range.channel(),
+            has(Bug.STARTS_AT_BLOCK_ZERO) ? 0 : range.first(),
+            has(Bug.KEEPS_THE_FIRST_CONTENT_TYPE)
+                ? Objects.requireNonNull(firstContent)
+                : range.content());
       }
 
       @Override
@@ -195,6 +199,15 @@ class OrdererClientContractTest {
           loseConnection();
         }
       }
+
+      @Override
+      public void receiving(long delivery, int bytes) {}
+
+      @Override
+      public void tlsFailed(long delivery, TlsFailure cause) {}
+
+      @Override
+      public void probed(long delivery, Finding finding) {}
 
       private void loseConnection() {
         List.copyOf(running).forEach(delivery -> end(delivery, DeliveryEnd.CONNECTION_LOST));

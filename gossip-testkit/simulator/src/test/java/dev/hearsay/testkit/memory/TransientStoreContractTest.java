@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -110,8 +111,8 @@ class TransientStoreContractTest {
           : store;
     }
 
-    @Override
-    public synchronized Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime) {
+    private Outcome keep(
+        ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
       channels.add(channel);
       if (pretendsToKeep(channel, data)) {
         return new Outcome.Kept();
@@ -121,7 +122,7 @@ class TransientStoreContractTest {
           && find(channel, data).contains(data)) {
         return new Outcome.Refused("the store is full");
       }
-      Outcome outcome = of(channel).put(channel, changed(data), changed(lifetime));
+      Outcome outcome = of(channel).put(channel, changed(data), changed(lifetime), writeSets);
       wasFull = outcome instanceof Outcome.Refused;
       stored.add(data);
       return outcome;
@@ -172,16 +173,35 @@ class TransientStoreContractTest {
       namespaces.add(data.namespace());
       Stream<Bytes> keys = writeSets.keyHashes(data.rwset());
       return switch (bug) {
-        case ACCEPTS_PURGED_KEYS -> TransientStore.super.put(channel, data, lifetime, writeSets);
+        case ACCEPTS_PURGED_KEYS -> keep(channel, data, lifetime, withoutKeys(writeSets));
         case CHECKS_ONLY_THE_FIRST_KEY ->
             !purged.isEmpty() && keys.limit(1).noneMatch(purged::contains)
-                ? put(channel, data, lifetime)
-                : store.put(channel, data, lifetime, writeSets);
+                ? keep(channel, data, lifetime, withoutKeys(writeSets))
+                : keep(channel, data, lifetime, writeSets);
         case REJECTS_KEYS_PURGED_IN_OTHER_CHANNELS ->
             !channel.equals(purgingChannel) && keys.anyMatch(purged::contains)
                 ? new Outcome.Refused("a key was purged")
-                : store.put(channel, data, lifetime, writeSets);
-        case null, default -> of(channel).put(channel, data, lifetime, writeSets);
+                : keep(channel, data, lifetime, writeSets);
+        case null, default -> keep(channel, data, lifetime, writeSets);
+      };
+    }
+
+    private static WriteSets withoutKeys(WriteSets parser) {
+      return new WriteSets() {
+        @Override
+        public List<Purge> purges(Bytes block) {
+          return parser.purges(block);
+        }
+
+        @Override
+        public Stream<Bytes> keyHashes(Bytes rwset) {
+          return Stream.empty();
+        }
+
+        @Override
+        public Bytes without(Bytes rwset, Predicate<Bytes> isRemoved) {
+          return parser.without(rwset, isRemoved);
+        }
       };
     }
 

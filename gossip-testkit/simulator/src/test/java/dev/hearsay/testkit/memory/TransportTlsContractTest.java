@@ -171,7 +171,7 @@ class TransportTlsContractTest {
       @Override
       public List<Bytes> configured() {
         return switch (planted.get(Bug.class)) {
-          case CONFIGURED_IS_EMPTY -> TlsTrust.super.configured();
+          case CONFIGURED_IS_EMPTY -> List.of();
           case CONFIGURED_RETURNS_THE_CURRENT_CAS -> encoded(trusted);
           case null, default -> correct.configured();
         };

@@ -4,6 +4,7 @@ package dev.hearsay.testkit.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.recording.NoRecordingException;
 import dev.hearsay.application.recording.Recorder;
@@ -29,9 +30,14 @@ class OwnStrategyTest {
   @BeforeAll
   static void record(@TempDir Path folder) {
     recording = folder.resolve("publisher.rec");
-    try (Recorder recorder = Recorder.to(recording, new PullOnly())) {
-      RecordedNodes.run(recorder, NodeMaker.withStrategy(new PullOnly()));
+    try (Recorder recorder = Recorder.to(recording)) {
+      RecordedNodes.run(pullOnly(recorder), pullOnly(GossipNode::new));
     }
+  }
+
+  private static NodeMaker pullOnly(NodeMaker maker) {
+    return (settings, self, ports, environment, now) ->
+        maker.make(settings, self, ports.withStrategy(new PullOnly()), environment, now);
   }
 
   private static ReplayReport replay(StrategyProvider strategies, List<String> names) {

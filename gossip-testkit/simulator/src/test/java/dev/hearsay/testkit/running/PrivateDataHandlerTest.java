@@ -50,8 +50,6 @@ import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
-import dev.hearsay.domain.privatedata.UsageTracking;
-import dev.hearsay.platform.ThreadConfined;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -64,8 +62,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -128,8 +126,8 @@ class PrivateDataHandlerTest {
     }
 
     @Override
-    public Optional<WriteSets> writeSets() {
-      return Optional.of(this);
+    public WriteSets writeSets() {
+      return this;
     }
 
     @Override
@@ -269,7 +267,8 @@ class PrivateDataHandlerTest {
   /** Fails or waits in each call. */
   private static class StoreWithoutUse implements TransientStore {
     @Override
-    public Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime) {
+    public Outcome put(
+        ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
       throw new UncheckedIOException("cannot write", new IOException());
     }
 
@@ -291,6 +290,11 @@ class PrivateDataHandlerTest {
 
     @Override
     public void skippedTo(ChannelId channel, long next) {
+      throw new UncheckedIOException("cannot write", new IOException());
+    }
+
+    @Override
+    public void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
       throw new UncheckedIOException("cannot write", new IOException());
     }
 
@@ -324,15 +328,14 @@ class PrivateDataHandlerTest {
   }
 
   /** Runs only its first task by itself, so a ledger that waits for a later task times out. */
-  private static final class PausedStore extends StoreWithoutUse
-      implements ThreadConfined, UsageTracking {
+  private static final class PausedStore extends StoreWithoutUse {
     private final List<Long> blocks = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
     private boolean isUnused = true;
 
     @Override
-    public Executor executor() {
-      return blocks.isEmpty() ? Runnable::run : tasks::add;
+    public Optional<Consumer<Runnable>> executor() {
+      return Optional.of(blocks.isEmpty() ? Runnable::run : tasks::add);
     }
 
     @Override
@@ -424,7 +427,8 @@ class PrivateDataHandlerTest {
     TransientStore slow =
         new StoreWithoutUse() {
           @Override
-          public Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime) {
+          public Outcome put(
+              ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
             arrived.countDown();
             awaitUninterrupted(disk);
             return new Outcome.Kept();
@@ -577,8 +581,9 @@ class PrivateDataHandlerTest {
     }
 
     @Override
-    public Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime) {
-      return store.put(channel, data, lifetime);
+    public Outcome put(
+        ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
+      return store.put(channel, data, lifetime, writeSets);
     }
 
     @Override
@@ -619,7 +624,7 @@ class PrivateDataHandlerTest {
             store.committed(channel, block, txIds);
           }
         };
-    store.put(CHANNEL, data("tx1", "alice"), new Lifetime(1_000, 0));
+    store.put(CHANNEL, data("tx1", "alice"), new Lifetime(1_000, 0), new TextFormat());
     PrivateDataHandler handler = handle(simple);
     handler.committed(CHANNEL, 9, Bytes.utf8("tx0"));
     handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));

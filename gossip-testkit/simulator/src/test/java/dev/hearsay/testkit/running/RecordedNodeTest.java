@@ -17,7 +17,7 @@ import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.application.recording.ReplayReport.Ending;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.SendCriteria;
-import dev.hearsay.domain.InternalSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -28,7 +28,6 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.domain.routing.PushSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -88,13 +87,18 @@ class RecordedNodeTest {
   }
 
   @Test
-  void replayUsesTheRecordedInternalSettings() {
+  void replayUsesTheRecordedFeatures() {
     Path file = folder.resolve("plain.rec");
-    InternalSettings plain =
-        InternalSettings.defaults().with(settings -> settings.compresses = false);
-    try (Recorder recorder = Recorder.to(file, PushSettings.defaults().strategyProvider(), plain);
+    FeatureSettings plain =
+        FeatureSettings.defaults().with(settings -> settings.compresses = false);
+    try (Recorder recorder = Recorder.to(file);
         RunningNodes nodes = new RunningNodes()) {
-      RunningNode source = nodes.start("source", ServiceSettings.defaults(), recorder);
+      RunningNode source =
+          nodes.start(
+              "source",
+              ServiceSettings.defaults(),
+              (settings, self, ports, environment, now) ->
+                  recorder.make(settings.with(plain), self, ports, environment, now));
       RunningNode reader = nodes.start("reader");
       nodes.joinChannel();
       done(source.gossip(nodes.block(1, 1 << 20)));
@@ -130,14 +134,14 @@ class RecordedNodeTest {
   @Test
   void replayRetriesTheRecordedAddressesOfASeedName() {
     AtomicInteger pinnedDials = new AtomicInteger();
-    class TwoAddresses extends ForwardingComm implements Comm.Resolver {
+    class TwoAddresses extends ForwardingComm {
       TwoAddresses(Comm comm) {
         super(comm);
       }
 
       @Override
-      public List<String> addressesOf(Endpoint name) {
-        return List.of("a", "b");
+      public Optional<Resolver> resolver() {
+        return Optional.of(name -> List.of("a", "b"));
       }
 
       @Override

@@ -199,7 +199,7 @@ class CompressionTest extends SimulatedChannelFixture {
 
   private void restartWithoutCompression(SimulatedNode node) {
     node.kill();
-    node.configureInternal(settings -> settings.compresses = false);
+    node.configureFeatures(settings -> settings.compresses = false);
     node.start();
     simulation.bootstrap(node, observer);
     channel.join(node, channel.config(1));

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-final class EventQueueTest extends SchedulerContract {
+public class EventQueueTest extends SchedulerContract {
 
   private final EventQueue queue = new EventQueue(Simulation.EPOCH);
 

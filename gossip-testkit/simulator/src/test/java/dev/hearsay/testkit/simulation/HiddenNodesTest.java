@@ -73,7 +73,7 @@ class HiddenNodesTest {
   @Test
   void nodeThatStartsUnlistedHidesUntilTheApplicationListsIt() {
     SimulatedNode node = simulation.add("unlisted", ORG1);
-    node.configureInternal(settings -> settings.startsListed = false);
+    node.configureFeatures(settings -> settings.startsListed = false);
     join();
     assertThat(hides(node)).isTrue();
 

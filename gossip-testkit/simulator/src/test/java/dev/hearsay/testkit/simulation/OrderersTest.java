@@ -3,8 +3,8 @@ package dev.hearsay.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import java.time.Duration;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.MemoryComm;
@@ -152,4 +153,16 @@ final class ScriptedPeer implements CommListener {
 
   @Override
   public void refused(Rejection reason, String remoteAddress, String detail) {}
+
+  @Override
+  public void receiving(LinkId link, int bytes) {}
+
+  @Override
+  public void tlsFailed(LinkId link, TlsFailure cause) {}
+
+  @Override
+  public void deliverCalled(String remoteHost) {}
+
+  @Override
+  public void acceptFailed(String detail) {}
 }

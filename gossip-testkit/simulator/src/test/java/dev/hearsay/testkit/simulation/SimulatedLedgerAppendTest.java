@@ -4,7 +4,7 @@ package dev.hearsay.testkit.simulation;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.contracts.LedgerContract;
 
-class SimulatedLedgerAppendTest extends LedgerContract {
+public class SimulatedLedgerAppendTest extends LedgerContract {
 
   private final SimulatedLedger ledger = new SimulatedLedger();
 

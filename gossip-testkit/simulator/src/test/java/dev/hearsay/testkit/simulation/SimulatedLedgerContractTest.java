@@ -6,7 +6,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.testkit.contracts.BlockReaderContract;
 import java.util.Map;
 
-class SimulatedLedgerContractTest extends BlockReaderContract {
+public class SimulatedLedgerContractTest extends BlockReaderContract {
 
   @Override
   protected BlockReader ledger(Map<Long, Bytes> blocks) {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
-final class SimulatedOffloadTest extends OffloadContract {
+public class SimulatedOffloadTest extends OffloadContract {
 
   private final EventQueue queue = new EventQueue(Simulation.EPOCH);
 

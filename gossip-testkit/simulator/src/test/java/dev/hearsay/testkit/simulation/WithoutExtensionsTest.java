@@ -61,7 +61,7 @@ class WithoutExtensionsTest implements SimulationListener {
     for (int i = 0; i < 5; i++) {
       SimulatedNode node = simulation.add("peer" + i, ORG1);
       node.configure(Networks.pushing(PushSettings.defaults().withStrategy(strategy)));
-      node.configureInternal(settings -> settings.extendsBlocks = extendsBlocks);
+      node.configureFeatures(settings -> settings.extendsBlocks = extendsBlocks);
       node.start();
       nodes.stream().findFirst().ifPresent(first -> simulation.bootstrap(node, first));
       nodes.add(node);

@@ -20,6 +20,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
@@ -67,7 +68,7 @@ class ForbiddenSignerTest {
     List<CommitWarning> warnings = new ArrayList<>();
     List<Long> replayed = new ArrayList<>();
     CommitListener listener =
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committed(BlockSummary block, Bytes hash, int bytes) {
             replayed.add(block.number());
@@ -92,7 +93,8 @@ class ForbiddenSignerTest {
   @Test
   void backfilledBlockPassesTheAudit() {
     JoinBlock genesis = genesis("backfilled");
-    BlockVerifier audit = crypto.service().verifierOf(genesis.config()).orElseThrow();
+    BlockVerifier audit =
+        LedgerCrypto.of(crypto.service()).verifierOf(genesis.config()).orElseThrow();
 
     assertThat(audit.verifyBlock(genesis.channel(), 1, block(genesis, 1)))
         .isInstanceOf(BlockVerdict.Valid.class);
@@ -106,7 +108,8 @@ class ForbiddenSignerTest {
 
     assertRefused(genesis, update);
     assertThat(
-            new ConfigUpdateValidator(format, crypto.service()).validate(genesis.block(), update))
+            new ConfigUpdateValidator(format, LedgerCrypto.of(crypto.service()))
+                .validate(genesis.block(), update))
         .containsInstanceOf(ConfigDecision.Ignored.class);
   }
 
@@ -116,12 +119,12 @@ class ForbiddenSignerTest {
     Bytes update = block(genesis, 2);
     crypto.channels().accept(genesis.config());
 
-    crypto.service().verifyPast(genesis.config(), 2);
+    LedgerCrypto.of(crypto.service()).verifyPast(genesis.config(), 2);
     assertThat(crypto.service().verifyBlock(genesis.channel(), 2, update))
         .isInstanceOf(BlockVerdict.Valid.class);
-    crypto.service().verifyPast(genesis.config(), 1);
+    LedgerCrypto.of(crypto.service()).verifyPast(genesis.config(), 1);
     assertRefused(genesis, update);
-    crypto.service().verifyPast(genesis.config(), BlockNumbers.HIGHEST);
+    LedgerCrypto.of(crypto.service()).verifyPast(genesis.config(), BlockNumbers.HIGHEST);
     assertRefused(genesis, update);
   }
 

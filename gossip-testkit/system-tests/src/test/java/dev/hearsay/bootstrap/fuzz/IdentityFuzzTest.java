@@ -12,6 +12,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.wire.der.PemBlock;
@@ -125,7 +126,8 @@ class IdentityFuzzTest {
       assertThat(invalid).hasCauseInstanceOf(CryptoConfigurationException.class);
       return;
     }
-    assertThat(CRYPTO.signer(CHANNEL, CRYPTO.self()).count()).isLessThanOrEqualTo(1);
+    assertThat(LedgerCrypto.of(CRYPTO).signer(CHANNEL, CRYPTO.self()).count())
+        .isLessThanOrEqualTo(1);
     MSP.crypto.channels().forget(CHANNEL);
   }
 }

@@ -23,6 +23,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
@@ -111,7 +112,7 @@ final class Recordings {
             crypto,
             crypto,
             crypto,
-            certificates -> {},
+            TlsTrust.NONE,
             event -> {});
     DrivenNode logic =
         maker.make(

@@ -20,6 +20,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.fixtures.LogCapture;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,6 +105,26 @@ class UseTheServiceTest {
         await().atMost(TIMEOUT).until(() -> log.contains("live peers: 1", 1));
       }
       await().atMost(TIMEOUT).until(() -> log.contains("live peers: 0", 1));
+    }
+  }
+
+  @Test
+  void wrapperCountsTheSignaturesOfWhicheverAdapterIsBound() {
+    AtomicLong signatures = new AtomicLong();
+    GossipModule module = module(0, 0);
+    module.wrap(
+        MessageCryptoService.class,
+        adapter ->
+            new ForwardingCryptoService(adapter) {
+              @Override
+              public Bytes sign(Bytes message) {
+                signatures.incrementAndGet();
+                return super.sign(message);
+              }
+            });
+
+    try (var ignored = start(module)) {
+      await().until(() -> signatures.get() > 0);
     }
   }
 

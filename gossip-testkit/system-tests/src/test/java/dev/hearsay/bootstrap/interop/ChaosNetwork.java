@@ -321,7 +321,7 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
             OrdererCluster.client(
                 reader, reader.crypto()::sign, InstantSource.system(), transports)) {
       client.start(delivered);
-      client.deliver(0, address, new DeliverRequest(channel, from, Content.BLOCKS));
+      client.deliver(0, address, DeliverRequest.from(channel, from, Content.BLOCKS));
       for (long number = from; number < to; number++) {
         client.request(0, 1);
         onBlock.accept(delivered.awaitBlocks(0, 1).getFirst(), number);

@@ -11,10 +11,9 @@ import dev.hearsay.bootstrap.it.HighS;
 import dev.hearsay.bootstrap.it.SigningPeer;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.grpc.GrpcOrdererClient;
@@ -75,7 +74,7 @@ class OrdererConformanceTest {
   }
 
   private static DeliverRequest blocksFrom(long first) {
-    return new DeliverRequest(CHANNEL, first, Content.BLOCKS);
+    return DeliverRequest.from(CHANNEL, first, Content.BLOCKS);
   }
 
   private static void assertLinked(SigningPeer peer, List<Bytes> blocks) {
@@ -139,7 +138,7 @@ class OrdererConformanceTest {
       assertEnd(
           client,
           address(cluster, 0),
-          new DeliverRequest(ChannelId.of("other"), 0, Content.BLOCKS),
+          DeliverRequest.from(ChannelId.of("other"), 0, Content.BLOCKS),
           DeliveryEnd.NOT_FOUND);
     }
   }
@@ -188,9 +187,7 @@ class OrdererConformanceTest {
   private static Status statusFor(FabricOrderer orderer, SigningPeer peer, Bytes tlsHash) {
     DeliverCodec.Sender sender =
         new DeliverCodec.Sender(peer.self().identity(), tlsHash, peer.crypto()::sign);
-    Bytes request =
-        DeliverCodec.encode(
-            blocksFrom(0), BlockNumbers.HIGHEST, sender, Instant.now(), Bytes.utf8("nonce"));
+    Bytes request = DeliverCodec.encode(blocksFrom(0), sender, Instant.now(), Bytes.utf8("nonce"));
     ManagedChannel channel =
         GrpcChannels.to(orderer.endpoint().port(), orderer.tlsRoot(), peer.member()).build();
     try {
@@ -215,7 +212,7 @@ class OrdererConformanceTest {
     try (GrpcOrdererClient client = client(cluster.peer(1))) {
       int height = (int) cluster.height();
       client.deliver(-1, orderer, blocksFrom(0));
-      client.deliver(-2, orderer, new DeliverRequest(CHANNEL, 0, Content.HEADERS));
+      client.deliver(-2, orderer, DeliverRequest.from(CHANNEL, 0, Content.HEADERS));
       client.request(-1, height);
       client.request(-2, height);
       List<Bytes> blocks = recorder.awaitBlocks(-1, height);

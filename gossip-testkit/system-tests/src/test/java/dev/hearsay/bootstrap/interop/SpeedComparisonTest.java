@@ -123,7 +123,7 @@ class SpeedComparisonTest {
       client.deliver(
           0,
           ConfigBlocks.orderingService(ordering.genesis()).orElseThrow().orderers().getFirst(),
-          new DeliverRequest(CHANNEL, ordering.height() - 1, Content.BLOCKS));
+          DeliverRequest.from(CHANNEL, ordering.height() - 1, Content.BLOCKS));
       client.request(0, 1);
       Files.write(latest, delivered.awaitBlocks(0, 1).getFirst().toArray());
     }

@@ -95,7 +95,8 @@ final class NodeUnderTest implements AutoCloseable {
         defaults.push(),
         defaults.trust(),
         defaults.channels(),
-        defaults.service());
+        defaults.service(),
+        defaults.features());
   }
 
   private static GrpcLimits limits() {

@@ -9,6 +9,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -127,7 +128,7 @@ class NameConstraintsTest {
     assertThat(crypto.service().verifyBlock(CHANNEL, 1, block))
         .isInstanceOf(BlockVerdict.Refused.class);
 
-    crypto.service().verifyPast(config, 1);
+    LedgerCrypto.of(crypto.service()).verifyPast(config, 1);
     assertThat(crypto.service().verifyBlock(CHANNEL, 1, block))
         .isInstanceOf(BlockVerdict.Valid.class);
   }

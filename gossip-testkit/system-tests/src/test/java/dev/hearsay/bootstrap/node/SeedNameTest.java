@@ -8,7 +8,6 @@ import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -76,13 +75,9 @@ class SeedNameTest {
     private static void meet(String transport, String[] keys, int port) {
       Set<PkiId> reached = ConcurrentHashMap.newKeySet();
       GossipMetrics listener =
-          new GossipMetrics() {
-            @Override
-            public void on(GossipEvent event) {}
-
-            @Override
-            public void seedReached(Endpoint seed, GossipEvent.SeedKind kind, PkiId peer) {
-              reached.add(peer);
+          event -> {
+            if (event instanceof GossipEvent.SeedReached seed) {
+              reached.add(seed.peer());
             }
           };
       Duration limit = Duration.ofMinutes(2);

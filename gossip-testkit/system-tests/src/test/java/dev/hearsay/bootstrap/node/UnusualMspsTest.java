@@ -14,6 +14,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -88,8 +89,10 @@ class UnusualMspsTest {
   void eachChannelThatSharesAnMspIsNamedButHistoryIsSilent() {
     Bytes msp = UnusualMsp.WRONG_KEY_IDENTIFIER.newCa().addTo(org2());
 
-    crypto.service().verifyPast(config(ChannelId.of("unusual-past"), msp), 5);
-    assertThat(crypto.service().verifierOf(config(ChannelId.of("unusual-past"), msp))).isPresent();
+    LedgerCrypto.of(crypto.service()).verifyPast(config(ChannelId.of("unusual-past"), msp), 5);
+    assertThat(
+            LedgerCrypto.of(crypto.service()).verifierOf(config(ChannelId.of("unusual-past"), msp)))
+        .isPresent();
     crypto.channels().accept(config(CHANNEL, msp));
 
     assertThat(warnings("unusual"))
@@ -136,7 +139,7 @@ class UnusualMspsTest {
 
     assertThat(crypto.service().verifyBlock(CHANNEL, 1, block))
         .isInstanceOf(BlockVerdict.Refused.class);
-    crypto.service().verifyPast(config, 1);
+    LedgerCrypto.of(crypto.service()).verifyPast(config, 1);
     assertThat(crypto.service().verifyBlock(CHANNEL, 1, block))
         .isInstanceOf(BlockVerdict.Valid.class);
   }

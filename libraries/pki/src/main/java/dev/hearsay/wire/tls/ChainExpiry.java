@@ -2,7 +2,7 @@
 package dev.hearsay.wire.tls;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

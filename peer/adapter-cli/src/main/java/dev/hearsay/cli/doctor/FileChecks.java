@@ -15,9 +15,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SecurityCheck;
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.nio.file.Path;
@@ -104,7 +103,7 @@ final class FileChecks {
 
   /** Checks the configuration of a node that is able to start. */
   void checkConfiguration(NodePreview node) {
-    checkCrypto(node.crypto());
+
     checkKeepalive();
     Optional<TlsCertificate> server = tls().flatMap(tls -> TlsCertificate.in(tls.certificate()));
     server.ifPresent(this::checkServerCertificate);
@@ -156,12 +155,6 @@ final class FileChecks {
                       ? "peer.maxRecvMsgSize"
                       : "its heap of " + (heap.heapBytes() >> 20) + " MiB"));
     }
-  }
-
-  /** Reports each security check that the node's crypto adapter does not implement. */
-  void checkCrypto(MessageCryptoService crypto) {
-    SecurityCheck.missingFrom(crypto)
-        .forEach(check -> add(Problem.SECURITY_CHECK_MISSING, check.warning()));
   }
 
   private void checkKeepalive() {

@@ -239,5 +239,14 @@ final class GossipProbe implements AutoCloseable {
     public void refused(Rejection reason, String remoteHost, String detail) {
       // The probe ignores inbound connections.
     }
+
+    @Override
+    public void receiving(LinkId link, int bytes) {}
+
+    @Override
+    public void deliverCalled(String remoteHost) {}
+
+    @Override
+    public void acceptFailed(String detail) {}
   }
 }

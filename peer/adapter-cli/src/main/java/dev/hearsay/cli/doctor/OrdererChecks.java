@@ -12,10 +12,11 @@ import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.Content;
@@ -298,7 +299,7 @@ final class OrdererChecks {
     if (!node.crypto().linkOf(header).follows(end.height(), end.hash())) {
       return Optional.of("it does not extend the node's ledger");
     }
-    return node.crypto().verifyHeader(channel.channel(), end.height(), header)
+    return LedgerCrypto.of(node.crypto()).verifyHeader(channel.channel(), end.height(), header)
             instanceof BlockVerdict.Refused(String detail)
         ? Optional.of(detail)
         : Optional.empty();
@@ -329,7 +330,7 @@ final class OrdererChecks {
     try (OrdererClient client = node.adapters().newOrdererClient()) {
       client.start(answers);
       client.deliver(
-          DELIVERY, orderer, new DeliverRequest(channel.channel(), number - 1, Content.HEADERS));
+          DELIVERY, orderer, DeliverRequest.from(channel.channel(), number - 1, Content.HEADERS));
       client.request(DELIVERY, 2);
       Duration timeout =
           node.settings().delivery().patience().connectTimeout().plus(RESPONSE_TIMEOUT);
@@ -368,5 +369,11 @@ final class OrdererChecks {
     public void ended(long delivery, DeliveryEnd cause, String detail) {
       queue.add(new Failure(cause, detail, tls));
     }
+
+    @Override
+    public void receiving(long delivery, int bytes) {}
+
+    @Override
+    public void probed(long delivery, Finding finding) {}
   }
 }

@@ -59,10 +59,7 @@ enum Problem {
       "Give both sides the latest configuration block of the same channel. If they already have it,"
           + " compare the CAs and CRLs in their MSP directories. A bad signature can instead be the"
           + " signer's fault: ECDSA signatures need DER encoding and a low S."),
-  SECURITY_CHECK_MISSING(
-      "The node runs with weaker security than a Fabric peer.",
-      "Implement the method in the crypto adapter, or select another adapter with"
-          + " `hearsay.crypto`."),
+
   CERTIFICATE_ENDS(
       "Other peers reject connections and messages that use an expired certificate.",
       "Renew the certificate. A running node picks up the new files without a restart."),

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <pre>mychannel #7 3f6b0475691109af 1 transaction, 2101 bytes, pushed by 5ed1bd12fe4a in 1.9 ms
  * </pre>
  */
-public final class BlockTail implements InlineListener, CommitListener {
+public final class BlockTail extends CommitListener.Ignoring implements InlineListener {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   /** The limit on unread lines, which take about 8 MB. */
@@ -106,7 +106,7 @@ public final class BlockTail implements InlineListener, CommitListener {
 
   private void printDeferred(ChannelId channel, long first) {
     CommitListener print =
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committed(BlockSummary block, Bytes hash, int bytes) {
             lines.accept(describe(block, hash, bytes));

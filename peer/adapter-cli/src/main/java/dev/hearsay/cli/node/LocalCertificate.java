@@ -2,7 +2,7 @@
 
 package dev.hearsay.cli.node;
 
-import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

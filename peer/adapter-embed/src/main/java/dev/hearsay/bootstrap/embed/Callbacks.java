@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the application also supplies a channel's ledger, the consumer runs on the ledger's thread,
  * because the two may share a transaction. Thread-safe.
  */
-final class Callbacks implements CommitListener, AutoCloseable {
+final class Callbacks extends CommitListener.Ignoring implements AutoCloseable {
 
   /**
    * The callbacks of one channel.

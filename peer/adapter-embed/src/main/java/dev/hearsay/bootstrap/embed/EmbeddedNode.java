@@ -174,14 +174,18 @@ public final class EmbeddedNode implements AutoCloseable {
    */
   public static NodeBuilder crypto(
       MessageCryptoService service, SecurityAdvisor advisor, ChannelConfigurations channels) {
-    CryptoAdapter identity = new CryptoAdapter(service, advisor, channels);
+    return crypto(new CryptoAdapter(service, advisor, channels));
+  }
+
+  /** Returns a builder for a node that uses a custom crypto adapter, as a provider creates it. */
+  public static NodeBuilder crypto(CryptoAdapter adapter) {
     return new NodeBuilder((keys, algorithm) -> {
       if (keys != null || algorithm != null) {
         throw new IllegalStateException(
             "the crypto adapter does the signing: pass the private key or algorithm to the adapter,"
                 + " not to the node");
       }
-      return identity;
+      return adapter;
     });
   }
 

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Stores the private data that endorsers send to an embedded node. They cannot be told to leave the
  * node out, and fail their endorsements if it rejects the data.
  */
-final class EmbeddedPrivateData implements CommitListener, AutoCloseable {
+final class EmbeddedPrivateData extends CommitListener.Ignoring implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final LazyStores stores;

@@ -123,11 +123,6 @@ final class LazyStores implements TransientStore {
   }
 
   @Override
-  public Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime) {
-    return slots.containsKey(channel) ? of(channel).put(channel, data, lifetime) : NO_STORE;
-  }
-
-  @Override
   public Outcome put(
       ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
     return slots.containsKey(channel)

@@ -12,13 +12,14 @@ import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.RequestSigner;
-import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.startup.FullNode;
@@ -31,7 +32,6 @@ import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningFunction;
-import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.election.ElectionSettings;
@@ -45,6 +45,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.grpc.GossipGrpcService;
 import dev.hearsay.grpc.GrpcComm;
@@ -72,6 +73,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,25 +91,22 @@ public final class NodeBuilder {
   private final List<Channel> channels = new ArrayList<>();
   private final List<GossipMetrics> listeners = new ArrayList<>();
   private NodeSettings settings = NodeSettings.defaults();
-  private Function<NodeSettings, StrategyProvider> strategies =
-      node -> node.push().strategyProvider();
+  private final List<NodePorts.Wrapper<?>> wrappers = new ArrayList<>();
+  private @Nullable StrategyProvider strategies;
   private @Nullable ExternalKey keys;
   private @Nullable SignatureAlgorithm algorithm;
   private @Nullable TransportSecurity security;
   private @Nullable ListenAddress endpoint;
   private @Nullable Endpoint externalEndpoint;
   private @Nullable ListenAddress listen;
-  private @Nullable Transport transport;
+  private @Nullable TransportAdapter transport;
   private String proxy = "";
   private Leadership leadership = Leadership.NONE;
   private ElectionSettings election = ElectionSettings.defaults();
   private boolean backfills = true;
-  private InternalSettings internal = InternalSettings.defaults();
+  private boolean compresses = true;
   private boolean gossipsBlocks = true;
   private boolean started;
-
-  /** A transport that the application supplied, or that runs on the application's server. */
-  private record Transport(Comm comm, TlsTrust tls) {}
 
   /**
    * A channel to join.
@@ -324,7 +323,7 @@ public final class NodeBuilder {
    * Keeps the node from compressing the blocks that it sends. It still accepts compressed blocks.
    */
   public NodeBuilder withoutCompression() {
-    internal = internal.with(changed -> changed.compresses = false);
+    compresses = false;
     return this;
   }
 
@@ -398,7 +397,7 @@ public final class NodeBuilder {
    */
   public GossipGrpcService grpcService() {
     GrpcComm comm = grpc(new Listen.EmbeddersServer());
-    transport = new Transport(comm, comm);
+    transport = TransportAdapter.of(comm, () -> 0);
     return comm.service();
   }
 
@@ -409,8 +408,13 @@ public final class NodeBuilder {
    *     {@code comm}
    */
   public NodeBuilder transport(Comm comm, TlsTrust tls) {
-    closer.register(comm);
-    transport = new Transport(comm, tls);
+    return transport(new TransportAdapter(comm, tls, () -> 0));
+  }
+
+  /** Uses a custom transport like {@link #transport(Comm, TlsTrust)}, as a provider creates it. */
+  public NodeBuilder transport(TransportAdapter adapter) {
+    closer.register(adapter.comm());
+    transport = adapter;
     return this;
   }
 
@@ -507,7 +511,16 @@ public final class NodeBuilder {
    * @param strategies the provider that creates the node's strategy
    */
   public NodeBuilder strategy(StrategyProvider strategies) {
-    this.strategies = node -> strategies;
+    this.strategies = strategies;
+    return this;
+  }
+
+  /**
+   * Puts a wrapper between the node and the adapter of a port, as {@link NodePorts#wrap} describes.
+   * If a port has several wrappers, the node calls the last one first.
+   */
+  public <T> NodeBuilder wrap(Class<T> port, UnaryOperator<T> wrapper) {
+    wrappers.add(new NodePorts.Wrapper<>(port, wrapper));
     return this;
   }
 
@@ -549,10 +562,10 @@ public final class NodeBuilder {
   }
 
   private EmbeddedNode start(ListenAddress address) {
-    CryptoAdapter own = identity.open(keys, algorithm);
+    CryptoAdapter unwrapped = identity.open(keys, algorithm);
     Map<ChannelId, Callbacks.OfChannel> consumers = new LinkedHashMap<>();
     Map<ChannelId, GapPolicy> policies = new LinkedHashMap<>();
-    Map<ChannelId, LedgerStore> ledgers = new LinkedHashMap<>();
+    Map<ChannelId, Channel> byId = new LinkedHashMap<>();
     Map<ChannelId, Optional<Path>> blockLogs = new LinkedHashMap<>();
     List<ChannelFile> files = new ArrayList<>();
 
@@ -566,47 +579,64 @@ public final class NodeBuilder {
             "%s: channel '%s' is specified twice; specify one block per channel"
                 .formatted(channel.file(), file.channel()));
       }
-      ledgers.put(file.channel(), channel.ledger().apply(own));
+      byId.put(file.channel(), channel);
       files.add(file);
       policies.put(file.channel(), channel.gaps());
       blockLogs.put(file.channel(), Optional.ofNullable(channel.blockLog()));
     }
     NodeRuntime runtime = closer.register(new NodeRuntime());
-    Transport links = transport == null ? serve(address) : transport;
+    TransportAdapter links = transport == null ? serve(address) : transport;
     Endpoint reached = Endpoint.of(address.host(), portOf(address, links));
+    Callbacks callbacks = new Callbacks(consumers, listeners, EventListeners.CALLBACK_TIMEOUT);
+    NodePorts ports = ports(links, unwrapped, callbacks.listeners());
+    CryptoAdapter own = new CryptoAdapter(ports.crypto(), ports.advisor(), ports.channels());
     SelfDescription self =
         AdvertisedEndpoints.describe(reached, externalEndpoint, own.service().self());
-    Callbacks callbacks = new Callbacks(consumers, listeners, EventListeners.CALLBACK_TIMEOUT);
-    NodePorts ports =
-        new NodePorts(
-            links.comm(),
-            new ProtobufCodec(),
-            own.service(),
-            own.advisor(),
-            own.channels(),
-            links.tls(),
-            callbacks.listeners());
     ChannelManager joined = closer.register(new ChannelManager(files, policies));
 
     // The orderer client starts later than the node, but its transports must outlive the node.
     Closer afterNode = closer.register(new Closer());
     LedgerStore store =
-        channel -> Objects.requireNonNull(ledgers.get(channel.channel())).open(channel);
+        channel ->
+            Objects.requireNonNull(byId.get(channel.channel())).ledger().apply(own).open(channel);
     NodeStartup startup =
         new NodeStartup(
             new StartupPlan(bootstrap, joined, delivery()),
-            nodes -> callbacks.listenTo(RunningNode.start(settings, self, ports, runtime, nodes)),
+            maker ->
+                callbacks.listenTo(
+                    RunningNode.launch(
+                        settings(), self, ports, runtime, maker, LoopPorts.defaults(runtime))),
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics(), afterNode),
             (service, resources) ->
                 List.of(
                     resources.register(new EmbeddedPrivateData(service, own.service(), blockLogs)),
                     callbacks));
-    FullNode node = closer.register(startup.serve(BuiltInMaker.of(strategies, internal)));
+    FullNode node = closer.register(startup.serve(GossipNode::new));
     closer.register(callbacks);
     node.joinChannels();
     callbacks.flush();
     return new EmbeddedNode(node, reached, joined, callbacks, closer);
+  }
+
+  private NodePorts ports(TransportAdapter links, CryptoAdapter crypto, GossipMetrics listener) {
+    NodePorts ports =
+        new NodePorts(
+            links.comm(),
+            new ProtobufCodec(),
+            crypto.service(),
+            crypto.advisor(),
+            crypto.channels(),
+            links.trust(),
+            listener);
+    for (NodePorts.Wrapper<?> wrapper : wrappers) {
+      ports = wrapper.apply(ports);
+    }
+    return strategies == null ? ports : ports.withStrategy(strategies);
+  }
+
+  private NodeSettings settings() {
+    return settings.with(settings.features().with(features -> features.compresses &= compresses));
   }
 
   private DeliveryClientSettings delivery() {
@@ -627,19 +657,19 @@ public final class NodeBuilder {
   }
 
   /** Starts the node's own server, so that its port is known. */
-  private Transport serve(ListenAddress address) {
+  private TransportAdapter serve(ListenAddress address) {
     ListenAddress where = listen != null ? listen : address.localInterface();
     GrpcComm comm = grpc(new Listen.OwnServer(where.host(), where.port()));
     comm.bind();
-    return new Transport(comm, comm);
+    return TransportAdapter.of(comm, comm::port);
   }
 
-  private int portOf(ListenAddress address, Transport links) {
+  private int portOf(ListenAddress address, TransportAdapter links) {
     if (address.port() != 0) {
       return address.port();
     }
-    if (transport == null && links.comm() instanceof GrpcComm own) {
-      return own.port();
+    if (transport == null) {
+      return links.port().getAsInt();
     }
     throw new SetupException(
         "endpoint %s: specify the port at which other peers reach the node".formatted(address));

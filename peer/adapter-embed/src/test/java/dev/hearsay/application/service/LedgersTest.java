@@ -7,7 +7,6 @@ import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.fixtures.LogCapture;
 import java.io.IOException;
@@ -26,15 +25,12 @@ class LedgersTest {
   private final Ledgers ledgers =
       new Ledgers(() -> new Now(elapsed.toNanos(), Instant.EPOCH), reports);
 
-  private static final class Reports implements GossipMetrics, Metric.Sink {
-    final List<String> received = new ArrayList<>();
+  private static final class Reports implements GossipMetrics {
+    final List<GossipEvent> received = new ArrayList<>();
 
     @Override
-    public void on(GossipEvent event) {}
-
-    @Override
-    public void measured(Metric metric, ChannelId channel, long value) {
-      received.add(metric + " " + channel + " " + value);
+    public void on(GossipEvent event) {
+      received.add(event);
     }
   }
 
@@ -55,7 +51,8 @@ class LedgersTest {
     }
 
     assertThat(reports.received)
-        .containsExactly("UNREADABLE_BLOCKS one 1", "UNREADABLE_BLOCKS one 1");
+        .hasSize(2)
+        .containsOnly(new GossipEvent.BlockUnreadable(channel, 7));
   }
 
   @Test

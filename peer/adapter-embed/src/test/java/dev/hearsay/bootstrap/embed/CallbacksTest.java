@@ -324,7 +324,9 @@ class CallbacksTest {
       for (int i = 0; i < 3 * MAX_BACKLOG; i++) {
         node.service()
             .metrics()
-            .memberUpdated(PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY);
+            .on(
+                new GossipEvent.MemberUpdated(
+                    PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY));
       }
       gate.complete(null);
 
@@ -337,18 +339,13 @@ class CallbacksTest {
   void everyNewAddressAndMetadataIsReportedOnceQueriesShowIt() throws InterruptedException {
     BlockingQueue<List<String>> toldAndRead = new LinkedBlockingQueue<>();
     GossipMetrics listener =
-        new GossipMetrics() {
-          @Override
-          public void on(GossipEvent event) {}
-
-          @Override
-          public void memberUpdated(
-              PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
+        event -> {
+          if (event instanceof GossipEvent.MemberUpdated updated) {
             String read =
                 self.join().service().peers().stream()
                     .map(member -> member.preferredEndpoint().text() + member.metadata().toUtf8())
                     .collect(Collectors.joining());
-            toldAndRead.add(List.of(endpoint.text() + metadata.toUtf8(), read));
+            toldAndRead.add(List.of(updated.endpoint().text() + updated.metadata().toUtf8(), read));
           }
         };
     try (EmbeddedNode watcher = start(network.first().metrics(listener), block -> {})) {

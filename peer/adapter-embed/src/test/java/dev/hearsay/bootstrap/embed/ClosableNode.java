@@ -27,8 +27,8 @@ import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.ForwardingCryptoService;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
@@ -137,7 +137,7 @@ final class ClosableNode implements AutoCloseable {
             new FailingCrypto(crypto.service()),
             crypto.advisor(),
             new GatedJoins(crypto.channels()),
-            certificates -> {},
+            TlsTrust.NONE,
             this::listen);
     NodeSettings settings =
         FAST.with(FAST.service().withUnread(new Load(8, 1 << 20)).withReaderPatience(patience));
@@ -151,22 +151,12 @@ final class ClosableNode implements AutoCloseable {
   }
 
   private EmbeddedNode startPeer(SampleChannel network) {
-    GossipMetrics silent =
-        new GossipMetrics() {
-          @Override
-          public void on(GossipEvent event) {}
 
-          @Override
-          public boolean replacesLog() {
-            return true;
-          }
-        };
     return network
         .first()
         .settings(FAST)
-        .metrics(silent)
         .endpoint(PEER.text())
-        .transport(links.join("peer", PEER), certificates -> {})
+        .transport(links.join("peer", PEER), TlsTrust.NONE)
         .channel(network.genesis())
         .start();
   }

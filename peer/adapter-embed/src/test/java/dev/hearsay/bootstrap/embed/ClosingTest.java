@@ -298,7 +298,7 @@ final class ClosingTest {
         case INTERRUPTED_DURING -> closeAndInterrupt();
         case LISTENER -> {
           node.inListener.set(this::closeWithoutWaiting);
-          node.service.metrics().on(new GossipEvent.InvisibleAbroad());
+          node.service.metrics().on(new GossipEvent.HiddenFromOtherOrgs());
         }
         case CONSUMER -> {
           if (pair.state() == State.CUT_OFF) {
@@ -343,7 +343,7 @@ final class ClosingTest {
         isBusy.complete(null);
         until(() -> isWaiting(closing) && isWaiting(other));
       });
-      node.service.metrics().on(new GossipEvent.InvisibleAbroad());
+      node.service.metrics().on(new GossipEvent.HiddenFromOtherOrgs());
       assertThat(isBusy).succeedsWithin(TIMEOUT);
       closeOnNewThread(this::closeHere);
       closeOnNewThread(() -> {
@@ -465,7 +465,7 @@ final class ClosingTest {
       node.openGates();
       assertThat(traffic).succeedsWithin(TIMEOUT);
       until(() -> !hasThread("hearsay-node-" + node.name));
-      node.service.metrics().on(new GossipEvent.InvisibleAbroad());
+      node.service.metrics().on(new GossipEvent.HiddenFromOtherOrgs());
       assertThat(returns).allMatch(returned -> returned.join() == node.calls.get());
     }
 

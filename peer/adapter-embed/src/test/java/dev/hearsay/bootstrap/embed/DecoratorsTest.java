@@ -6,37 +6,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.config.CollectionConfig;
-import dev.hearsay.domain.election.ElectionSettings;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.BackfillableLedger;
-import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.ForwardingCryptoService;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.StrictCryptoService;
-import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.TransientStore;
-import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.BlockLogFile;
 import dev.hearsay.ledger.ChannelFile;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.mvstore.MvTransientStore;
-import dev.hearsay.socket.StreamComm;
-import dev.hearsay.socket.StreamSettings;
-import dev.hearsay.socket.TcpTransport;
-import dev.hearsay.wire.ProtobufCodec;
+import dev.hearsay.wire.FabricWriteSets;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -45,18 +34,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A decorator implements only the public interface of a port. A node works with it, and reports the
- * hidden capabilities that it needs.
- */
+/** A decorator implements only the public interface of a port. A node works with it. */
 @Timeout(300)
 class DecoratorsTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
@@ -81,136 +67,12 @@ class DecoratorsTest {
     return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
   }
 
-  /** Returns a wrapper that forwards the abstract methods, and inherits the default methods. */
-  private static <T> T inheritingDefaults(Class<T> port, Object adapter) {
-    return implement(
-        port,
-        (proxy, method, arguments) ->
-            method.isDefault()
-                ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                : method.invoke(adapter, arguments));
-  }
-
   private List<String> reports() {
     return log.lines().stream().filter(line -> line.contains(" wrap")).toList();
   }
 
   private void assertReported(String level, String... parts) {
     assertThat(reports()).singleElement().asString().startsWith(level).contains(parts);
-  }
-
-  // ---- Default methods
-
-  /** Forwards the one method that the compiler asks for. */
-  private record CarelessMetrics(GossipMetrics wrapped) implements GossipMetrics {
-    @Override
-    public void on(GossipEvent event) {
-      wrapped.on(event);
-    }
-  }
-
-  @Test
-  void listenerThatInheritsTheDefaultMethodsReceivesEventsWithoutAWarning() {
-    CompletableFuture<GossipEvent> received = new CompletableFuture<>();
-
-    joinElection(new CarelessMetrics(received::complete));
-
-    assertThat(received).succeedsWithin(TIMEOUT);
-    assertThat(reports()).isEmpty();
-  }
-
-  @Test
-  void tlsTrustMayBeALambdaThatCallsTheTransport() {
-    StreamComm transport = tcp();
-
-    startWith(transport, certificates -> transport.replaceTrusted(List.copyOf(certificates)));
-
-    assertThat(reports()).isEmpty();
-  }
-
-  @Test
-  void forwardingTransportHidesNothing() {
-    startWith(new ForwardingComm(tcp()) {}, certificates -> {});
-
-    assertThat(reports()).isEmpty();
-  }
-
-  // ---- MessageCryptoService
-
-  private static void startWith(MessageCryptoService service, CryptoAdapter keys) {
-    EmbeddedNode.crypto(service, keys.advisor(), keys.channels())
-        .withoutTls()
-        .endpoint("localhost:0")
-        .start()
-        .close();
-  }
-
-  @Test
-  void cryptoWrapperWithoutVerifyContentIsReportedEvenIfItIsAProxy() {
-    CryptoAdapter keys = network.keys().crypto();
-    startWith(new ForwardingCryptoService(keys.service()) {}, keys);
-    assertThat(reports()).isEmpty();
-
-    startWith(inheritingDefaults(StrictCryptoService.class, keys.service()), keys);
-
-    assertReported("WARN", "verifyContent", "ForwardingCryptoService");
-  }
-
-  // ---- GossipMetrics
-
-  private static void joinElection(GossipMetrics metrics) {
-    Duration never = Duration.ofDays(1); // A leader would dial the orderer.
-    CompletableFuture<Void> joined = new CompletableFuture<>();
-    GossipMetrics observer =
-        event -> {
-          if (event instanceof GossipEvent.LeaderChanged) {
-            joined.complete(null);
-          }
-        };
-    try (EmbeddedNode ignored =
-        network
-            .first()
-            .channel(network.genesis())
-            .fetchFromOrderersIfElected(new ElectionSettings(never, never, never, never))
-            .metrics(GossipMetrics.all(List.of(metrics, observer)))
-            .start()) {
-      joined.join();
-    }
-  }
-
-  @Test
-  void decoratedPrometheusMetricsWarnOnceOfTheGaugesThatTheyMiss() {
-    joinElection(new PrometheusGossipMetrics());
-    assertThat(reports()).isEmpty();
-
-    GossipMetrics metrics = decorated(GossipMetrics.class, new PrometheusGossipMetrics());
-    joinElection(metrics);
-    metrics.on(new GossipEvent.LeaderChanged(CHANNEL, true));
-
-    assertReported("WARN", "gossip_leader_election_standing_in", "gossip_orderer_watching");
-  }
-
-  // ---- Comm
-
-  private static StreamComm tcp() {
-    return new StreamComm(
-        new TcpTransport(), "localhost", 0, null, new ProtobufCodec(), StreamSettings.defaults());
-  }
-
-  private static void startWith(Comm comm, TlsTrust tls) {
-    network.first().endpoint("peer0:7051").transport(comm, tls).start().close();
-  }
-
-  @Test
-  void decoratedTransportIsReportedOnlyIfItsTlsTrustIsDecoratedToo() {
-    StreamComm visible = tcp();
-    startWith(decorated(Comm.class, visible), visible);
-    assertThat(reports()).isEmpty();
-
-    StreamComm hidden = tcp();
-    startWith(decorated(Comm.class, hidden), decorated(TlsTrust.class, hidden));
-
-    assertReported("INFO", "does not list the addresses of a name", "as the TlsTrust");
   }
 
   // ---- Ledger
@@ -264,36 +126,6 @@ class DecoratorsTest {
   }
 
   @Test
-  void ledgerWarnsIfItsDecoratorPassesOffUnverifiedBlocksAsVerified() {
-    storeUnverifiedBlock();
-
-    nodeWith(decorated(Ledger.class, openBlockLog())).start().close();
-
-    assertReported("WARN", "blocks 1 to 1 are served although", "BackfillableLedger");
-  }
-
-  @Test
-  void ledgerWarningNamesFirstVerifiedIfItsDecoratorInheritsIt() {
-    storeUnverifiedBlock();
-
-    nodeWith(inheritingDefaults(BackfillableLedger.class, openBlockLog())).start().close();
-
-    assertThat(reports())
-        .anySatisfy(
-            line -> assertThat(line).startsWith("WARN").contains("blocks 1 to 1", "firstVerified"));
-  }
-
-  @Test
-  void storeThatInheritsReplaceNamesTheMethodAndKeepsTheOriginalFailure() {
-    LedgerStore store = inheritingDefaults(LedgerStore.class, LedgerStore.none());
-    SetupException unusable = new SetupException("the ledger is corrupt");
-
-    assertThatThrownBy(() -> store.replace(ChannelFile.read(network.genesis()), unusable))
-        .isSameAs(unusable)
-        .hasStackTraceContaining("does not implement LedgerStore.replace");
-  }
-
-  @Test
   void backfillableDecoratorOfALedgerWithUnverifiedBlocksIsNotReported() {
     storeUnverifiedBlock();
 
@@ -322,6 +154,51 @@ class DecoratorsTest {
     }
   }
 
+  // ---- MessageCryptoService
+
+  @Test
+  void wrapperSeesTheCallsOfTheNode() {
+    AtomicInteger verified = new AtomicInteger();
+    NodeBuilder builder =
+        network
+            .first()
+            .channel(network.genesis(), block -> {})
+            .wrap(
+                MessageCryptoService.class,
+                adapter ->
+                    new ForwardingCryptoService(adapter) {
+                      @Override
+                      public BlockVerdict verifyBlock(ChannelId channel, long number, Bytes block) {
+                        verified.incrementAndGet();
+                        return super.verifyBlock(channel, number, block);
+                      }
+                    });
+
+    try (EmbeddedNode node = builder.start()) {
+      node.publish(network.orderer().next("one").serialized());
+    }
+
+    assertThat(verified).hasPositiveValue();
+  }
+
+  @Test
+  void nodeDoesNotStartWithoutTheChecksOfALedger() {
+    NodeBuilder builder =
+        network
+            .first()
+            .wrap(
+                MessageCryptoService.class,
+                adapter ->
+                    implement(
+                        MessageCryptoService.class,
+                        (proxy, method, arguments) ->
+                            method.getName().equals("ledgerCrypto")
+                                ? Optional.empty()
+                                : method.invoke(adapter, arguments)));
+
+    assertThatThrownBy(builder::start).hasMessageContaining("has no LedgerCrypto");
+  }
+
   // ---- TransientStore
 
   /** Blocks that consist of one transaction ID. */
@@ -334,6 +211,11 @@ class DecoratorsTest {
     @Override
     public List<String> txIds(Bytes block) {
       return List.of(block.toUtf8());
+    }
+
+    @Override
+    public WriteSets writeSets() {
+      return new FabricWriteSets();
     }
   }
 
@@ -352,7 +234,8 @@ class DecoratorsTest {
       store.put(
           CHANNEL,
           new PrivatePayload("secrets", "chaincode", "tx1", bytes, 5, bytes),
-          new TransientStore.Lifetime(8, 0));
+          new TransientStore.Lifetime(8, 0),
+          new FabricWriteSets());
 
       handler.committed(CHANNEL, 7, Bytes.utf8("tx1"));
       await().atMost(TIMEOUT).until(() -> store.txIdAt(CHANNEL, 7, 0).isPresent());

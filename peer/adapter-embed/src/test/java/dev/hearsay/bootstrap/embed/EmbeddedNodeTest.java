@@ -21,6 +21,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.SampleNetwork;
@@ -157,15 +158,9 @@ class EmbeddedNodeTest {
     }
     CountDownLatch complete = new CountDownLatch(1);
     GossipMetrics progress =
-        new GossipMetrics() {
-          @Override
-          public void on(GossipEvent event) {}
-
-          @Override
-          public void backfilling(ChannelId channel, long remaining) {
-            if (remaining == 0) {
-              complete.countDown();
-            }
+        event -> {
+          if (event instanceof GossipEvent.Backfilling backfill && backfill.remaining() == 0) {
+            complete.countDown();
           }
         };
     try (EmbeddedNode first = network.first().channel(network.genesis()).start();
@@ -380,7 +375,7 @@ class EmbeddedNodeTest {
     String endpoint = "node" + number + ":7051";
     return EmbeddedNode.crypto(crypto.service(), crypto.advisor(), crypto.channels())
         .endpoint(endpoint)
-        .transport(links.join("node" + number, Endpoint.parse(endpoint)), certificates -> {});
+        .transport(links.join("node" + number, Endpoint.parse(endpoint)), TlsTrust.NONE);
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -22,9 +23,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.ledger.ChannelFile;
@@ -271,7 +270,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
 
     awaitReport();
     assertThat(node.termination().toCompletableFuture()).isNotDone();
-    String alertSource = Metric.PRIVATE_DATA_CRYPTO_FAILURE.seriesName();
+    String alertSource = "gossip_private_data_crypto_failure_timestamp_seconds";
     GaugeSnapshot failure = (GaugeSnapshot) metrics.registry().scrape(alertSource::equals).get(0);
     assertThat(failure.getDataPoints().getFirst().getValue()).isPositive();
   }

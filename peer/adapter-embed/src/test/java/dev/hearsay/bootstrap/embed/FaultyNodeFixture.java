@@ -12,6 +12,7 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.startup.FullNode;
@@ -136,7 +137,7 @@ abstract class FaultyNodeFixture {
             crypto,
             keys.advisor(),
             keys.channels(),
-            certificates -> {},
+            TlsTrust.NONE,
             events::add);
     SelfDescription self = new SelfDescription(endpoint, endpoint, Bytes.EMPTY, crypto.self());
     BlockFormat fabric = new FabricBlockFormat();
@@ -163,7 +164,14 @@ abstract class FaultyNodeFixture {
     return closer.register(
         new NodeStartup(
                 new StartupPlan(List.of(), channels, delivery),
-                maker -> RunningNode.start(NodeSettings.defaults(), self, ports, runtime, maker),
+                maker ->
+                    RunningNode.launch(
+                        NodeSettings.defaults(),
+                        self,
+                        ports,
+                        runtime,
+                        maker,
+                        LoopPorts.defaults(runtime)),
                 new CommitPorts(crypto, format, LedgerStore.none()),
                 service -> orderers.newClient(),
                 (service, resources) -> List.of())
@@ -180,7 +188,7 @@ abstract class FaultyNodeFixture {
         .first()
         .settings(NodeSettings.defaults().faster(20))
         .endpoint("peer:7051")
-        .transport(links.join("peer", Endpoint.parse("peer:7051")), certificates -> {});
+        .transport(links.join("peer", Endpoint.parse("peer:7051")), TlsTrust.NONE);
   }
 
   NodeBuilder faulty(BcCrypto crypto) {
@@ -190,7 +198,7 @@ abstract class FaultyNodeFixture {
             failing(ChannelConfigurations.class, crypto.channels()))
         .transport(
             failing(Comm.class, links.join("node", Endpoint.parse("node:7051"))),
-            failing(TlsTrust.class, certificates -> {}))
+            failing(TlsTrust.class, TlsTrust.NONE))
         .metrics(failing(GossipMetrics.class, events::add))
         .settings(NodeSettings.defaults().faster(20))
         .endpoint("node:7051")

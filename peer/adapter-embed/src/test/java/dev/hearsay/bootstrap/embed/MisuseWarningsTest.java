@@ -18,6 +18,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
@@ -191,7 +192,7 @@ final class MisuseWarningsTest {
     builder
         .settings(settings)
         .endpoint(endpoint)
-        .transport(links.join(name, Endpoint.parse(endpoint)), certificates -> {});
+        .transport(links.join(name, Endpoint.parse(endpoint)), TlsTrust.NONE);
     GossipService node = closer.register(builder.start()).service();
     node.joinChan(ChannelFile.read(network.genesis()).config()).toCompletableFuture().join();
     return node;

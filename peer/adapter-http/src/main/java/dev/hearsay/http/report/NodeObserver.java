@@ -126,12 +126,12 @@ public final class NodeObserver implements InlineListener {
       }
       case GossipEvent.LedgerHeight ignored -> report(event);
       case GossipEvent.BlockDelivered ignored -> report(event);
+      case GossipEvent.Fetching fetching -> fetchesFrom(fetching.channel(), fetching.orderer());
       default -> {}
     }
   }
 
-  @Override
-  public void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {
+  private void fetchesFrom(ChannelId channel, Endpoint orderer) {
     Endpoint before = orderer.isNone() ? orderers.remove(channel) : orderers.put(channel, orderer);
     if (!orderer.equals(Objects.requireNonNullElse(before, Endpoint.NONE))) {
       feed.add(node, new Observation.OrdererChanged(channel, orderer));

@@ -5,6 +5,7 @@ package dev.hearsay.http.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.AliveCause;
 import dev.hearsay.domain.event.GossipEvent.DialFailed;
 import dev.hearsay.domain.event.GossipEvent.MemberAlive;
@@ -60,15 +61,15 @@ class NodeObserverTest {
     ChannelId channel = ChannelId.of("mychannel");
     start();
     long before = feed.last();
-    observer.fetching(channel, Endpoint.NONE, Instant.EPOCH);
+    observer.on(new GossipEvent.Fetching(channel, Endpoint.NONE, Instant.EPOCH));
     assertThat(feed.last()).isEqualTo(before);
 
-    observer.fetching(channel, ENDPOINT, Instant.EPOCH);
-    observer.fetching(channel, ENDPOINT, Instant.MAX);
+    observer.on(new GossipEvent.Fetching(channel, ENDPOINT, Instant.EPOCH));
+    observer.on(new GossipEvent.Fetching(channel, ENDPOINT, Instant.MAX));
     assertThat(feed.last()).isEqualTo(before + 1);
     assertThat(observer.orderers()).isEqualTo(Map.of(channel, ENDPOINT));
 
-    observer.fetching(channel, Endpoint.NONE, Instant.MAX);
+    observer.on(new GossipEvent.Fetching(channel, Endpoint.NONE, Instant.MAX));
     assertThat(feed.last()).isEqualTo(before + 2);
     assertThat(observer.orderers()).isEmpty();
   }

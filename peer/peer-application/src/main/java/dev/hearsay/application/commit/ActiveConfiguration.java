@@ -9,6 +9,7 @@ import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
 
@@ -63,7 +64,7 @@ final class ActiveConfiguration {
     if (!BlockNumbers.isBelow(number, next) || format.configTransaction(candidate).isEmpty()) {
       return Optional.empty();
     }
-    return new ConfigUpdateValidator(format, crypto)
+    return new ConfigUpdateValidator(format, LedgerCrypto.of(crypto))
         .validate(block.bytes(), candidate)
         .map(this::share);
   }
@@ -71,8 +72,6 @@ final class ActiveConfiguration {
   private ConfigDecision share(ConfigDecision decision) {
     return switch (decision) {
       case ConfigDecision.Accepted(var next) -> new ConfigDecision.Accepted(pool.share(next));
-      case ConfigDecision.Unproven(var next, String reason) ->
-          new ConfigDecision.Unproven(pool.share(next), reason);
       case ConfigDecision.Ignored ignored -> ignored;
       case ConfigDecision.Refused refused -> refused;
     };

@@ -9,6 +9,7 @@ import dev.hearsay.application.history.VerifiedBlocks;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.Ledger;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -62,8 +63,10 @@ record ChannelStorage(Ledger ledger, VerifiedBlocks verified) {
    * higher. A ledger that may consist entirely of backfilled blocks gives its height.
    */
   long endOfBackfilled(long lowest) {
-    if (ledger instanceof AppendedBlocks appended) {
-      return higher(lowest, appended.firstAppended());
+    OptionalLong appended =
+        backfillable().map(BackfillableLedger::firstAppended).orElseGet(OptionalLong::empty);
+    if (appended.isPresent()) {
+      return higher(lowest, appended.getAsLong());
     }
     // In any other ledger, only a recorded configuration shows that the later blocks were appended.
     boolean mayBeBackfilled = backfillable().isPresent() && ledger.configuration().isEmpty();

@@ -17,17 +17,17 @@ public interface CommitListener {
    * Reports that a channel has no blocks so far, and starts after a join block other than the
    * genesis block.
    */
-  default void startsAfter(ChannelId channel, long joinBlock) {}
+  void startsAfter(ChannelId channel, long joinBlock);
 
   /** Reports that blocks are skipped, just before {@link #committing} receives the next block. */
-  default void skipped(ChannelId channel, BlockRange blocks) {}
+  void skipped(ChannelId channel, BlockRange blocks);
 
   /**
    * Receives a block before it is appended to the ledger. If the process crashes before the append,
    * the listener receives the block again. If this method throws, the block is not appended and the
    * channel stops.
    */
-  default void committing(ChannelId channel, long number, Bytes block) {}
+  void committing(ChannelId channel, long number, Bytes block);
 
   /**
    * Reports that a block was appended. The block may not be durable yet.
@@ -35,5 +35,20 @@ public interface CommitListener {
    * @param hash the block's hash, or empty if the crypto adapter does not compute hashes
    * @param bytes the block's size
    */
-  default void committed(BlockSummary block, Bytes hash, int bytes) {}
+  void committed(BlockSummary block, Bytes hash, int bytes);
+
+  /** A listener that ignores every report. Override the methods that you need. */
+  class Ignoring implements CommitListener {
+    @Override
+    public void startsAfter(ChannelId channel, long joinBlock) {}
+
+    @Override
+    public void skipped(ChannelId channel, BlockRange blocks) {}
+
+    @Override
+    public void committing(ChannelId channel, long number, Bytes block) {}
+
+    @Override
+    public void committed(BlockSummary block, Bytes hash, int bytes) {}
+  }
 }

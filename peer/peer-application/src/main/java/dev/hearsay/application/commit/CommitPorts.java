@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GuardedCrypto;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 
 /**
@@ -15,6 +17,19 @@ import dev.hearsay.domain.port.MessageCryptoService;
  */
 @InternalApi
 public record CommitPorts(MessageCryptoService crypto, BlockFormat format, LedgerStore ledgers) {
+
+  /**
+   * Checks the crypto adapter.
+   *
+   * @throws SetupException if it has no {@link LedgerCrypto}
+   */
+  public CommitPorts {
+    try {
+      var ignored = LedgerCrypto.of(crypto);
+    } catch (IllegalArgumentException missing) {
+      throw new SetupException(String.valueOf(missing.getMessage()), missing);
+    }
+  }
 
   /** Returns these ports with a crypto adapter that is named in its failures. */
   public CommitPorts guarded() {

@@ -8,9 +8,6 @@ import dev.hearsay.domain.id.OrgId;
 @InternalApi
 public sealed interface CommitWarning {
 
-  /** A configuration takes effect even though only the orderers vouch for it. */
-  record Unproven(long block, String reason) implements CommitWarning {}
-
   /** A configuration is ignored because its transaction is invalid. */
   record Ignored(long block, String reason) implements CommitWarning {}
 

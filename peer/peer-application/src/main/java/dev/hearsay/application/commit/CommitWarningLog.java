@@ -15,13 +15,6 @@ record CommitWarningLog(ChannelId channel) implements Consumer<CommitWarning> {
   @Override
   public void accept(CommitWarning warning) {
     switch (warning) {
-      case CommitWarning.Unproven(long block, String reason) ->
-          LOG.warn(
-              "block {} of channel '{}' has a configuration that is accepted on the orderers'"
-                  + " signatures alone: {}",
-              Long.toUnsignedString(block),
-              channel,
-              reason);
       case CommitWarning.Ignored(long block, String reason) ->
           LOG.warn(
               "block {} of channel '{}' has a configuration that is ignored: {}",

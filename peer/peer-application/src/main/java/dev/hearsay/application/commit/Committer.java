@@ -377,8 +377,6 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   private Optional<ChannelConfig> accepted(long number, ConfigDecision decision) {
     switch (decision) {
       case ConfigDecision.Accepted ignored -> {}
-      case ConfigDecision.Unproven(var config, String reason) ->
-          warnings.accept(new CommitWarning.Unproven(number, reason));
       case ConfigDecision.Ignored(String reason) ->
           warnings.accept(new CommitWarning.Ignored(number, reason));
       case ConfigDecision.Refused(String reason) -> throw refusal(number, reason);

@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,8 @@ final class ConfigurationTracker {
     if (!isBehind() && isMember(config)) {
       return node.join(config);
     }
-    crypto.verifyPast(config, isBehind() && isMember ? newest.number() : BlockNumbers.HIGHEST);
+    LedgerCrypto.of(crypto)
+        .verifyPast(config, isBehind() && isMember ? newest.number() : BlockNumbers.HIGHEST);
     return !isBehind() && isMember ? node.leave() : CompletableFuture.completedStage(null);
   }
 
@@ -150,7 +152,8 @@ final class ConfigurationTracker {
         ledger.read(number).filter(block -> format.configTransaction(block).isPresent());
     return stored.flatMap(block -> {
       boolean isHistory = BlockNumbers.isBelow(number, endOfHistory);
-      crypto.verifyPast(active.config(), isHistory ? newest.number() : BlockNumbers.HIGHEST);
+      LedgerCrypto.of(crypto)
+          .verifyPast(active.config(), isHistory ? newest.number() : BlockNumbers.HIGHEST);
       Optional<ConfigDecision> decision = validate(number, block);
       decision
           .flatMap(ConfigDecision::adopted)
@@ -169,9 +172,9 @@ final class ConfigurationTracker {
   /** Tells the crypto service which configuration to verify the next blocks with. */
   private void configureVerification() {
     if (!isMember) {
-      crypto.verifyPast(active.config(), BlockNumbers.HIGHEST);
+      LedgerCrypto.of(crypto).verifyPast(active.config(), BlockNumbers.HIGHEST);
     } else if (isBehind()) {
-      crypto.verifyPast(active.config(), newest.number());
+      LedgerCrypto.of(crypto).verifyPast(active.config(), newest.number());
     } else {
       release();
     }
@@ -179,7 +182,7 @@ final class ConfigurationTracker {
 
   /** Makes the crypto service forget the configuration that this tracker gave it. */
   void release() {
-    crypto.verifyPresent(newest.config().channel());
+    LedgerCrypto.of(crypto).verifyPresent(newest.config().channel());
   }
 
   // ---- State

@@ -9,8 +9,8 @@ import dev.hearsay.domain.port.Ledger;
  * The port through which a node opens the {@link Ledger} of each of its channels. The node closes
  * the ledgers.
  *
- * <p><b>A wrapper must forward the default methods.</b> Otherwise, backfill is always on, an
- * unusable ledger is not replaced, and a problem with any ledger stops the node.
+ * <p>The default methods describe a store that the operator has asked for: its ledgers are
+ * backfilled, and a problem with one of them stops the node.
  */
 @FunctionalInterface
 public interface LedgerStore {
@@ -45,9 +45,7 @@ public interface LedgerStore {
    *     always throws {@code failure}
    */
   default Ledger replace(JoinBlock channel, SetupException failure) {
-    failure.addSuppressed(
-        new UnsupportedOperationException(
-            getClass().getName() + " does not implement LedgerStore.replace"));
+
     throw failure;
   }
 

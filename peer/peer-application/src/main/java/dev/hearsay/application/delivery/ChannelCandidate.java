@@ -19,7 +19,6 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.SigningException;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -103,8 +102,6 @@ public final class ChannelCandidate {
 
   /** Starts participating in the election. */
   public void start() {
-    // A metrics adapter that receives the event without this value knows that it is wrapped.
-    Metric.WATCHING_ORDERER.report(gossip.metrics(), gossip.channel(), 0);
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), false));
     scope.onClose(this::withdraw);
     gossip.subscribe(scope, this::receive);

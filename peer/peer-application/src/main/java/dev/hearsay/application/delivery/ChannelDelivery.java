@@ -17,13 +17,15 @@ import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.delivery.OrdererSelector;
-import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -196,7 +198,7 @@ public final class ChannelDelivery {
   }
 
   /** One stream, its client and its publisher. An unexpected exception ends all three. */
-  private final class Attempt implements ProbeListener, DeliveryOwner {
+  private final class Attempt implements OrdererListener, DeliveryOwner {
     private final LoopScope loop;
     private final Supervisor supervisor;
     private final LeaderPublisher publisher;
@@ -388,5 +390,8 @@ public final class ChannelDelivery {
           gossip.channel());
       scope.close();
     }
+
+    @Override
+    public void tlsFailed(long delivery, TlsFailure cause) {}
   }
 }

@@ -4,9 +4,10 @@ package dev.hearsay.application.delivery;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.event.DeliveryEnd;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,7 @@ final class DeliveryLog {
    */
   void report(DeliveryView view) {
     Endpoint connected = view.isConnected() ? view.orderer() : Endpoint.NONE;
-    metrics.fetching(channel, connected, view.lastBlock());
+    metrics.on(new GossipEvent.Fetching(channel, connected, view.lastBlock()));
     if (view.isConnected() && view.blocks() > blocks && !view.orderer().equals(sender)) {
       LOG.info("channel '{}': orderer {} is sending blocks", channel, view.orderer());
       sender = view.orderer();
@@ -52,7 +53,7 @@ final class DeliveryLog {
 
   /** Reports a failure. Repeated failures are logged at debug level only. */
   void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew) {
-    metrics.ordererFailed(channel, orderer.endpoint(), cause);
+    metrics.on(new GossipEvent.OrdererFailed(channel, orderer.endpoint(), cause));
     sender = sender.equals(orderer.endpoint()) ? Endpoint.NONE : sender;
     if (isNew) {
       LOG.warn(

@@ -6,6 +6,7 @@ import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -58,7 +59,8 @@ public final class FetchedBlockVerifier {
    */
   boolean isHeaderOfNext(long number, Bytes header) {
     return continuesLedger(number, crypto.linkOf(header))
-        && (crypto.verifyHeader(channel, number, header) instanceof BlockVerdict.Valid
+        && (LedgerCrypto.of(crypto).verifyHeader(channel, number, header)
+                instanceof BlockVerdict.Valid
             || crypto.verifyBlock(channel, number, header) instanceof BlockVerdict.Valid);
   }
 

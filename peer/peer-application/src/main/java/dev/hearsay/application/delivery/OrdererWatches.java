@@ -7,11 +7,12 @@ import dev.hearsay.domain.delivery.DeliveryPorts;
 import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.delivery.OrdererWatch;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import java.util.function.Function;
 
 /** Connects an {@link OrdererWatch} to an orderer client and to the loop that runs the watch. */
@@ -76,4 +77,10 @@ public final class OrdererWatches implements OrdererListener {
   public void ended(long delivery, DeliveryEnd cause, String detail) {
     scope.execute(() -> watch.ended(delivery, cause, scope.now()));
   }
+
+  @Override
+  public void tlsFailed(long delivery, TlsFailure cause) {}
+
+  @Override
+  public void probed(long delivery, Finding finding) {}
 }

@@ -4,12 +4,12 @@ package dev.hearsay.application.delivery;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +52,7 @@ public final class SharedOrdererClient implements AutoCloseable {
     client.close();
   }
 
-  private final class Router implements ProbeListener {
+  private final class Router implements OrdererListener {
     @Override
     public void received(long number, Bytes block) {
       Route route = routes.get(number);
@@ -73,7 +73,15 @@ public final class SharedOrdererClient implements AutoCloseable {
     public void probed(long number, Finding finding) {
       Route route = routes.get(number);
       if (route != null) {
-        route.view().report(listener -> ProbeListener.report(listener, route.delivery(), finding));
+        route.view().report(listener -> listener.probed(route.delivery(), finding));
+      }
+    }
+
+    @Override
+    public void tlsFailed(long number, TlsFailure cause) {
+      Route route = routes.get(number);
+      if (route != null) {
+        route.view().report(listener -> listener.tlsFailed(route.delivery(), cause));
       }
     }
 
@@ -105,11 +113,6 @@ public final class SharedOrdererClient implements AutoCloseable {
     @Override
     public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
       client.deliver(register(delivery), orderer, request);
-    }
-
-    @Override
-    public void deliverThrough(long delivery, Orderer orderer, DeliverRequest request, long last) {
-      client.deliverThrough(register(delivery), orderer, request, last);
     }
 
     private long register(long delivery) {

@@ -16,9 +16,9 @@ import dev.hearsay.domain.delivery.OrdererWatch;
 import dev.hearsay.domain.election.Standby;
 import dev.hearsay.domain.election.StandbyOwner;
 import dev.hearsay.domain.election.StandbyTimer;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.Metric;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -200,7 +200,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
           "channel '{}': the leader's blocks are not arriving, so this node is standing in",
           gossip.channel());
     }
-    Metric.STANDING_IN.report(gossip.metrics(), gossip.channel(), isStandingIn ? 1 : 0);
+    gossip.metrics().on(new GossipEvent.StandingIn(gossip.channel(), isStandingIn));
   }
 
   // ---- What the delivery reports
@@ -241,7 +241,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
     @Override
     public void connected(boolean isConnected) {
-      Metric.WATCHING_ORDERER.report(gossip.metrics(), gossip.channel(), isConnected ? 1 : 0);
+      gossip.metrics().on(new GossipEvent.WatchingOrderer(gossip.channel(), isConnected));
     }
   }
 }

@@ -13,7 +13,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -265,17 +265,11 @@ public final class Backfill implements FetchTarget {
     }
     BlockVerdict verdict =
         isChained
-            ? crypto.verifyContent(channel, number, block)
+            ? LedgerCrypto.of(crypto).verifyContent(channel, number, block)
             : crypto.verifyBlock(channel, number, block);
-    if (!(verdict instanceof BlockVerdict.Refused(String detail))) {
-      return Optional.empty();
-    }
-    // The default verifyContent refuses a genuine block that the current orderers have not signed.
-    return Optional.of(
-        BlockVerifier.implementsVerifyContent(crypto)
-            ? new Verdict.Rejected(Rejection.BAD_BLOCK, detail)
-            : new Verdict.Unverifiable(
-                "the local crypto adapter does not implement verifyContent"));
+    return verdict instanceof BlockVerdict.Refused(String detail)
+        ? Optional.of(new Verdict.Rejected(Rejection.BAD_BLOCK, detail))
+        : Optional.empty();
   }
 
   /** Replaces the block that the audit has rejected, and checks whether the next one is bad too. */
@@ -289,8 +283,8 @@ public final class Backfill implements FetchTarget {
     }
     if (!ledger.replace(number, block)) {
       start.setDiskProblem(
-          "the ledger cannot replace a block that has invalid signatures; implement or forward"
-              + " BackfillableLedger.replace");
+          "the ledger cannot replace a block that has invalid signatures, because"
+              + " BackfillableLedger.replace returned false");
       return new Verdict.Dropped();
     }
     audit.passed(/* lowest= */ start.first());

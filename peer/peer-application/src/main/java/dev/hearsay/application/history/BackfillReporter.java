@@ -5,6 +5,7 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.history.ChannelProgress.Task;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.time.Now;
 
@@ -68,7 +69,7 @@ final class BackfillReporter {
         diskProblem == null || remaining == 0
             ? new BackfillStatus(remaining, lastResult.source(), lastResult.problem())
             : new BackfillStatus(remaining, "", diskProblem);
-    ports.metrics().backfilling(ports.gossip().channel(), remaining);
+    ports.metrics().on(new GossipEvent.Backfilling(ports.gossip().channel(), remaining));
     reportProgress(hasFetcher, isAuditUnfinished);
     log.report(status, ports.now());
   }

@@ -44,7 +44,6 @@ final class Batch {
   private long storedBytes;
   private boolean isAbandoned;
   private String rejection = "";
-  private String doubt = "";
 
   Batch(FetchTarget target, BlockRange range, long maxBytes, String source, GossipMetrics metrics) {
     this.target = target;
@@ -105,10 +104,7 @@ final class Batch {
           storedBytes += block.length();
         }
         case FetchTarget.Verdict.Dropped() -> abandon();
-        case FetchTarget.Verdict.Unverifiable(String reason) -> {
-          doubt = reason;
-          abandon();
-        }
+
         case FetchTarget.Verdict.Rejected(Rejection reason, String detail) ->
             reject(reason, number, detail);
       }
@@ -150,7 +146,7 @@ final class Batch {
 
   /** Returns whether the source has sent a block that was needed, and no invalid block. */
   boolean isUseful() {
-    return !isRejected() && (stored > 0 || (isOver() && doubt.isEmpty()));
+    return !isRejected() && (stored > 0 || isOver());
   }
 
   /** Returns the average size of the stored blocks, or 0 if there are none. */
@@ -174,6 +170,6 @@ final class Batch {
     }
     return isUseful()
         ? new BatchResult(source, Outcome.USEFUL, "")
-        : new BatchResult(source, failure, doubt.isEmpty() ? reason : doubt);
+        : new BatchResult(source, failure, reason);
   }
 }

@@ -45,9 +45,6 @@ interface FetchTarget {
     /** The block was not stored, through no fault of its source. */
     record Dropped() implements Verdict {}
 
-    /** The node cannot tell whether the block is valid, so it tries another source. */
-    record Unverifiable(String reason) implements Verdict {}
-
     /** The block is invalid. */
     record Rejected(Rejection reason, String detail) implements Verdict {}
   }

@@ -11,11 +11,10 @@ import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.delivery.OrdererWatch;
-import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +64,7 @@ public final class OrdererHeight {
 
   private final ChannelLedger ledger;
   private final Follower follower;
-  private final BlockFormat.Headers format;
+  private final BlockFormat format;
   private final Supplier<Optional<ChannelDelivery>> delivery;
   private final HistoryPorts ports;
   private final long firstHeight;
@@ -131,7 +130,7 @@ public final class OrdererHeight {
       HistoryPorts ports) {
     this.ledger = ledger;
     this.follower = follower;
-    this.format = BlockFormat.Headers.of(format);
+    this.format = format;
     this.delivery = delivery;
     this.ports = ports;
     this.firstHeight = ledger.height();
@@ -371,7 +370,7 @@ public final class OrdererHeight {
                   OrdererWatch.verifying(
                       ports.gossip().channel(), own, (ignored, header) -> read(header), this));
       scope.onClose(watch::stop);
-      watch.start(BlockNumbers.HIGHEST, List.of(orderer), ports.now());
+      watch.startAtNewest(List.of(orderer), ports.now());
     }
 
     /** Reads the height, and rejects it if the orderer is behind this node. */

@@ -6,12 +6,13 @@ import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.Payload;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
@@ -111,6 +112,12 @@ final class OrdererSource implements BlockSource {
     public void ended(long delivery, DeliveryEnd cause, String detail) {
       during(delivery, Duration.ZERO, fetch -> fetch.finish(cause, detail));
     }
+
+    @Override
+    public void tlsFailed(long delivery, TlsFailure cause) {}
+
+    @Override
+    public void probed(long delivery, Finding finding) {}
   }
 
   /** The delivery of one batch. */
@@ -141,8 +148,9 @@ final class OrdererSource implements BlockSource {
     void start() {
       current = this;
       DeliverRequest request =
-          new DeliverRequest(ports.gossip().channel(), next, OrdererClient.Content.BLOCKS);
-      client().deliverThrough(delivery, orderer, request, batch.range().to() - 1);
+          new DeliverRequest.Range(
+              ports.gossip().channel(), next, batch.range().to() - 1, OrdererClient.Content.BLOCKS);
+      client().deliver(delivery, orderer, request);
       client().request(delivery, 1);
       during(delivery, RECHECK, Fetch::check);
     }

@@ -8,9 +8,11 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.io.IOException;
@@ -151,10 +153,13 @@ final class SignatureAudit {
   }
 
   private BlockVerifier verifierOf(Bytes configuration) {
-    String reason = "the crypto adapter does not implement verifierOf";
+    String reason = "the block has no configuration";
     try {
       Optional<BlockVerifier> found =
-          format.configuration(configuration).flatMap(crypto::verifierOf);
+          format
+              .configuration(configuration)
+              .map(config ->
+                  LedgerCrypto.of(crypto).verifierOf(config).orElseThrow(this::noVerifier));
       if (found.isPresent()) {
         return found.get();
       }
@@ -170,7 +175,11 @@ final class SignatureAudit {
           Long.toUnsignedString(searched),
           PrintableText.of(reason));
     }
-    return crypto::verifyContent;
+    return LedgerCrypto.of(crypto)::verifyContent;
+  }
+
+  private AdapterException noVerifier() {
+    return new AdapterException("the crypto adapter has no verifier for backfilled blocks");
   }
 
   /**
@@ -178,7 +187,7 @@ final class SignatureAudit {
    * No configuration precedes the genesis block, so only its content is verified.
    */
   Optional<String> problemWith(Bytes block) {
-    BlockVerifier current = verifier == null ? crypto::verifyContent : verifier;
+    BlockVerifier current = verifier == null ? LedgerCrypto.of(crypto)::verifyContent : verifier;
     return current.verifyBlock(channel, next(), block) instanceof BlockVerdict.Refused(var detail)
         ? Optional.of(detail)
         : Optional.empty();

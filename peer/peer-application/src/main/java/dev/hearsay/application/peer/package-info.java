@@ -15,6 +15,7 @@
  *   <li>Ledgers: {@link dev.hearsay.application.commit.LedgerStore} opens a {@link
  *       dev.hearsay.domain.port.Ledger}, which may be a {@link
  *       dev.hearsay.domain.port.BackfillableLedger}.
+ *   <li>Cryptography: {@link dev.hearsay.domain.port.LedgerCrypto}.
  *   <li>Orderers: {@link dev.hearsay.domain.port.OrdererClient}.
  *   <li>Formats: {@link dev.hearsay.domain.port.BlockFormat} and {@link
  *       dev.hearsay.application.privatedata.PrivateDataFormat}.
@@ -32,9 +33,9 @@
  *
  * <p>Besides the gossip service's public API, the peer mainly uses these internal types: {@code
  * CommitService}, {@code Input.Command} and {@code Reply} for commands that only a node with a
- * ledger needs, {@code Feed} to read a subscription without blocking a thread, {@code BuiltInMaker}
- * and {@code HeapLimits} to configure the node, and the utilities {@code Closer}, {@code
- * RepeatFilter}, {@code SecureRandomness} and {@code SystemTime}.
+ * ledger needs, {@code Feed} to read a subscription without blocking a thread, {@code HeapLimits}
+ * to configure the node, and the utilities {@code Closer}, {@code RepeatFilter}, {@code
+ * SecureRandomness} and {@code SystemTime}.
  */
 @InternalApi
 @NullMarked

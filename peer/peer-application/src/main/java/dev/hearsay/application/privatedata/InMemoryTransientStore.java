@@ -49,11 +49,6 @@ public final class InMemoryTransientStore implements TransientStore {
   }
 
   @Override
-  public synchronized Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
-    return openData().put(channel, compact(payload), lifetime);
-  }
-
-  @Override
   public synchronized Outcome put(
       ChannelId channel, PrivatePayload payload, Lifetime lifetime, WriteSets writeSets) {
     return openData().put(channel, compact(payload), lifetime, writeSets);

@@ -28,14 +28,6 @@ public interface PrivateDataFormat {
    */
   List<String> txIds(Bytes block);
 
-  /**
-   * Returns a parser that determines which keys are written and purged. If no parser is available,
-   * purges are not detected, so purged data is stored and served like any other data.
-   *
-   * <p><b>A wrapper must forward this method.</b> The default implementation returns no parser, and
-   * the node logs no warning.
-   */
-  default Optional<WriteSets> writeSets() {
-    return Optional.empty();
-  }
+  /** Returns the parser that determines which keys are written and purged. */
+  WriteSets writeSets();
 }

@@ -30,15 +30,13 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
-import dev.hearsay.domain.privatedata.UsageTracking;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.platform.ThreadConfined;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
@@ -157,6 +155,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       PrivateDataFormat format,
       long retention,
       Function<Class<? extends Content>, Subscription<IncomingMessage>> subscribe) {
+    var ignored = LedgerCrypto.of(crypto);
     this.service = service;
     this.crypto = crypto;
     this.store = store;
@@ -244,8 +243,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       }
     } catch (AdapterException failure) {
       // The count of rejections does not show whether the failure affects private data.
-      Metric.PRIVATE_DATA_CRYPTO_FAILURE.report(
-          service.metrics(), channel, clock.get().wall().getEpochSecond());
+      service.metrics().on(new GossipEvent.PrivateDataCryptoFailed(channel, clock.get().wall()));
       refuse(message, Rejection.CRYPTO_ADAPTER_FAILED, failure.getMessage());
     } catch (RuntimeException failure) {
       refuse(message, Rejection.STORE_FAILED, failure.toString());
@@ -272,11 +270,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
     Lifetime lifetime =
         new Lifetime(endOf(payload.simulationHeight()), collection.get().blockToLive());
-    Outcome outcome =
-        format
-            .writeSets()
-            .map(writeSets -> store.put(channel, payload, lifetime, writeSets))
-            .orElseGet(() -> store.put(channel, payload, lifetime));
+    Outcome outcome = store.put(channel, payload, lifetime, format.writeSets());
     switch (outcome) {
       case Outcome.Kept ignored -> message.acknowledge("");
       case Outcome.Refused(String detail) -> refuse(message, Rejection.NOT_STORED, detail);
@@ -322,7 +316,8 @@ public final class PrivateDataHandler implements AutoCloseable {
       ConnectionInfo from, ChannelId channel, List<PrivateDataDigest> digests) {
     long begin = clock.get().elapsedNanos();
     Signers signer =
-        AdapterException.call(crypto, "signer", () -> crypto.signer(channel, from.peer()));
+        AdapterException.call(
+            crypto, "signer", () -> LedgerCrypto.of(crypto).signer(channel, from.peer()));
     List<PrivateDataElement> elements = new ArrayList<>();
     long bytes = 0;
     int denied = 0;
@@ -399,8 +394,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       skippedTo(channel, number);
     }
     long begin = clock.get().elapsedNanos();
-    List<Purge> purges =
-        format.writeSets().map(writeSets -> writeSets.purges(block)).orElse(List.of());
+    List<Purge> purges = format.writeSets().purges(block);
     boolean keepsUp = storeHealthy && waiting.isEmpty();
     waiting.add(
         new WaitingBlock(channel, number, format.txIds(block), purges, /* isSkip= */ false));
@@ -409,8 +403,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
     CompletableFuture<Void> call = processWaitingBlocks();
     // Without data or purges, the store saves nothing that a crash could lose.
-    boolean savesNothing =
-        purges.isEmpty() && store instanceof UsageTracking usage && usage.isUnused();
+    boolean savesNothing = purges.isEmpty() && store.isUnused();
     if (!savesNothing || !keepsUp) {
       awaitStore(channel, call);
     }
@@ -444,7 +437,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   private CompletableFuture<Void> processWaitingBlocks() {
-    Executor executor = store instanceof ThreadConfined confined ? confined.executor() : purger;
+    Executor executor = store.executor().orElse(purger::execute)::accept;
     try {
       return CompletableFuture.runAsync(() -> waiting.forEach(this::notifyStore), executor);
     } catch (RejectedExecutionException closed) {
@@ -459,8 +452,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
     store.committed(block.channel(), block.number(), block.txIds());
     if (!block.purges().isEmpty()) {
-      store.purge(
-          block.channel(), block.number(), block.purges(), format.writeSets().orElseThrow());
+      store.purge(block.channel(), block.number(), block.purges(), format.writeSets());
     }
   }
 

@@ -4,7 +4,7 @@ package dev.hearsay.application.startup;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
-import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
@@ -30,7 +30,7 @@ import java.util.function.Function;
  *
  * @param plan the peers to connect to and the channels to join
  * @param gossip starts the gossip node that a {@link NodeMaker} creates, by calling {@link
- *     RunningNode#start}
+ *     RunningNode#launch}
  * @param commit the adapters for committing blocks
  * @param orderers creates the orderer client; called only if the node has channels and can become a
  *     leader
@@ -45,22 +45,14 @@ public record NodeStartup(
     @InternalApi BiFunction<CommitService, Closer, List<CommitListener>> listeners) {
 
   /**
-   * Starts the node like {@link #start(NodeMaker)}, with the dissemination strategy from its
-   * settings.
-   */
-  public FullNode start() {
-    return start(BuiltInMaker.STANDARD);
-  }
-
-  /**
    * Starts the node. When this method returns, the node is accepting connections, has joined its
    * channels, and is connecting to its bootstrap peers.
    *
    * @throws dev.hearsay.application.base.SetupException if a channel cannot be joined
    * @throws dev.hearsay.domain.port.CommException if the address or a TLS file cannot be used
    */
-  public FullNode start(NodeMaker maker) {
-    FullNode node = serve(maker);
+  public FullNode start() {
+    FullNode node = serve(GossipNode::new);
     closeOnFailure(node, node::joinChannels);
     return node;
   }

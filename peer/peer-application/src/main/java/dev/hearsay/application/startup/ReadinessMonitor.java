@@ -11,7 +11,6 @@ import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.time.Now;
@@ -61,12 +60,9 @@ public final class ReadinessMonitor implements InlineListener {
   }
 
   @Override
-  public void on(GossipEvent event) {}
-
-  @Override
-  public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
-    if (kind == SeedKind.BOOTSTRAP) {
-      bootstrapPeers.add(peer);
+  public void on(GossipEvent event) {
+    if (event instanceof GossipEvent.SeedReached seed && seed.kind() == SeedKind.BOOTSTRAP) {
+      bootstrapPeers.add(seed.peer());
     }
   }
 

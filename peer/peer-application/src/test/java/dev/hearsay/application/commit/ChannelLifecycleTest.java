@@ -8,10 +8,10 @@ import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.application.testing.FakeGossip;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
-import dev.hearsay.domain.port.DeliveryEnd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +148,7 @@ class ChannelLifecycleTest extends ChannelFixture {
     List<Long> before = new ArrayList<>();
     List<Long> after = new ArrayList<>();
     listeners.add(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committing(ChannelId channel, long number, Bytes block) {
             before.add(number);
@@ -177,7 +177,7 @@ class ChannelLifecycleTest extends ChannelFixture {
   @Test
   void slowConsumerIsCheckpointedAndCanBeStoppedAfterEachBlock() {
     listeners.add(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committing(ChannelId channel, long number, Bytes block) {
             loop.block(Duration.ofSeconds(1));
@@ -199,7 +199,7 @@ class ChannelLifecycleTest extends ChannelFixture {
   void publishedBlockIsStoredWhileThePublisherStillWaitsForTheNetwork() {
     CompletableFuture<Long> stored = new CompletableFuture<>();
     listeners.add(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committed(BlockSummary block, Bytes hash, int bytes) {
             stored.complete(block.number());

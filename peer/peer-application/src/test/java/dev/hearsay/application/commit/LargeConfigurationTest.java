@@ -133,5 +133,10 @@ class LargeConfigurationTest extends ChannelFixture {
     public Optional<ConfigTransaction> configTransaction(Bytes block) {
       return Chain.FORMAT.configTransaction(block);
     }
+
+    @Override
+    public Optional<Long> numberOf(Bytes header) {
+      return summarize(header).map(BlockSummary::number);
+    }
   }
 }

@@ -209,7 +209,7 @@ class ChannelDeliveryTest extends ChannelFixture {
   void consumerDoesNotDelayThePublicationOfItsBlock() {
     List<Boolean> wasPublished = new ArrayList<>();
     listeners.add(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committing(ChannelId channel, long number, Bytes block) {
             wasPublished.add(gossip.published.contains(number));

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
-import static dev.hearsay.domain.port.Metric.STANDING_IN;
-import static dev.hearsay.domain.port.Metric.WATCHING_ORDERER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -10,11 +8,11 @@ import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
-import dev.hearsay.domain.port.DeliveryEnd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,13 +41,13 @@ class StandbyTest extends ChannelFixture {
     start();
     follow(100);
     assertThat(orderer.requests).containsExactly(1L);
-    assertThat(gossip.measured).containsExactly(entry(WATCHING_ORDERER, 1L));
+    assertThat(gossip.measured).containsExactly(entry("watching", true));
 
     orderer.isUnreachable = true;
     orderer.end(DeliveryEnd.CONNECTION_LOST);
     follow(100);
     assertThat(orderer.requests).hasSizeBetween(5, 20);
-    assertThat(gossip.measured).containsExactly(entry(WATCHING_ORDERER, 0L));
+    assertThat(gossip.measured).containsExactly(entry("watching", false));
   }
 
   @Test
@@ -58,12 +56,12 @@ class StandbyTest extends ChannelFixture {
     orderer.answer = CHAIN.block(1);
     follow(3);
     assertThat(gossip.published).containsExactly(1L);
-    assertThat(gossip.measured).containsEntry(STANDING_IN, 1L);
+    assertThat(gossip.measured).containsEntry("standing in", true);
     assertThat(gossip.sent).isEmpty();
     assertThat(channel.delivery()).isEmpty();
 
     await(channel.detach());
-    assertThat(gossip.measured).containsEntry(STANDING_IN, 0L);
+    assertThat(gossip.measured).containsEntry("standing in", false);
     assertThat(orderer.isOpen).isFalse();
   }
 
@@ -75,7 +73,7 @@ class StandbyTest extends ChannelFixture {
     orderer.answer = null;
     follow(10);
 
-    assertThat(gossip.measured).containsEntry(STANDING_IN, 0L).containsEntry(WATCHING_ORDERER, 1L);
+    assertThat(gossip.measured).containsEntry("standing in", false).containsEntry("watching", true);
   }
 
   @Test
@@ -115,7 +113,7 @@ class StandbyTest extends ChannelFixture {
 
     assertThat(orderer.requests).as("one watch and one fetch").hasSize(2);
     assertThat(gossip.published).isEmpty();
-    assertThat(gossip.measured).doesNotContainKey(STANDING_IN);
+    assertThat(gossip.measured).doesNotContainKey("standing in");
   }
 
   @Test

@@ -202,32 +202,20 @@ class BackfillTest extends ChannelFixture {
   }
 
   @Test
-  void onlyContentIsCheckedIfTheCryptoAdapterCannotVerifyOldSignatures() {
-    crypto.implementsVerifierOf = false;
+  void historyIsNotServedIfTheCryptoAdapterHasNoVerifier() {
+    crypto.hasVerifier = false;
     storeDamagedHistory();
-    join(CHAIN, 6);
+    ChannelLifecycle channel = join(CHAIN, 6);
 
     loop.advance(10);
 
-    assertThat(gossip.served()).hasSize(7);
+    assertThat(gossip.served()).containsExactly(6L);
+    assertThat(channel.backfill().problem()).contains("no verifier");
   }
 
   @Test
-  void honestPeerIsNotBlamedIfTheCryptoAdapterCannotVerifyContent() {
-    crypto.implementsVerifyContent = false;
-    gossip.peer("honest", 0, 7, CHAIN::block);
-    ChannelLifecycle channel = join(CHAIN, 6);
-
-    loop.advance(60);
-
-    assertThat(gossip.rejections).isEmpty();
-    assertThat(channel.backfill().remaining()).isPositive();
-    assertThat(channel.backfill().problem()).contains("verifyContent");
-  }
-
-  @Test
-  void stalledRepairNamesTheMethodThatTheLedgerInherits() {
-    ledger.implementsReplace = false;
+  void stalledRepairNamesTheMethodThatStoredNothing() {
+    ledger.replaces = false;
     storeDamagedHistory();
     gossip.peer("honest", 0, 7, CHAIN::block);
     ChannelLifecycle channel = join(CHAIN, 6);

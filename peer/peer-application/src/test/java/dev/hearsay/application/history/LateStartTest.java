@@ -69,7 +69,7 @@ class LateStartTest extends ChannelFixture {
   @Test
   void signaturesInTheGapAreVerifiedEvenIfTheFirstAppendWasDelayed() {
     listeners.add(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committing(ChannelId channel, long number, Bytes block) {
             loop.advance(4);

@@ -16,10 +16,10 @@ import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.DeliveryEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -458,6 +458,11 @@ class OrdererHeightTest extends ChannelFixture {
     @Override
     public Optional<ConfigTransaction> configTransaction(Bytes block) {
       return Chain.FORMAT.configTransaction(block);
+    }
+
+    @Override
+    public Optional<Long> numberOf(Bytes header) {
+      return summarize(header).map(BlockSummary::number);
     }
   }
 }

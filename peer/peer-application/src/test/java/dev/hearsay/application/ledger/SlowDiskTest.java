@@ -26,7 +26,7 @@ class SlowDiskTest extends ChannelFixture {
   void slowDown() {
     ledger.duringForce = () -> loop.block(forceTime);
     listeners.add(
-        new CommitListener() {
+        new CommitListener.Ignoring() {
           @Override
           public void committing(ChannelId channel, long number, Bytes block) {
             loop.block(Duration.ofMillis(20));

@@ -14,12 +14,13 @@ import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.startup.FullNode;
@@ -37,6 +38,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
@@ -176,7 +178,7 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
         own.register(() -> steps.add("close " + generation));
         beforeServing.run();
         steps.add("serve " + generation);
-        return own.register(startup(self(), crypto).serve(BuiltInMaker.STANDARD));
+        return own.register(startup(self(), crypto).serve(GossipNode::new));
       }
 
       @Override
@@ -194,17 +196,24 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
             crypto.service(),
             crypto.advisor(),
             crypto.channels(),
-            roots -> {},
+            TlsTrust.NONE,
             event -> {});
     return new NodeStartup(
         new StartupPlan(List.of(), channels, DeliveryClientSettings.defaults(leadership)),
-        maker -> RunningNode.start(NodeSettings.defaults().faster(10), self, ports, runtime, maker),
+        maker ->
+            RunningNode.launch(
+                NodeSettings.defaults().faster(10),
+                self,
+                ports,
+                runtime,
+                maker,
+                LoopPorts.defaults(runtime)),
         new CommitPorts(crypto.service(), FORMAT, LedgerStore.none()),
         service -> orderers.get(),
         (service, resources) -> List.of(new CommitHook()));
   }
 
-  private final class CommitHook implements CommitListener {
+  private final class CommitHook extends CommitListener.Ignoring {
     @Override
     public void committing(ChannelId channel, long number, Bytes block) {
       duringCommit.run();

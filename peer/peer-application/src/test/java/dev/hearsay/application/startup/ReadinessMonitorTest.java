@@ -9,13 +9,14 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.event.DeliveryEnd;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
-import dev.hearsay.domain.port.DeliveryEnd;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -179,13 +180,13 @@ class ReadinessMonitorTest extends ChannelFixture {
     monitor = new ReadinessMonitor(Duration.ZERO, false);
     ChannelLifecycle channel = join(CHAIN, 0);
     PkiId self = gossip.view().self().pkiId();
-    monitor.seedReached(Endpoint.of("anchor", 7051), SeedKind.ANCHOR, self);
-    monitor.seedReached(Endpoint.of("peer", 7051), SeedKind.BOOTSTRAP, PEER);
+    monitor.on(new GossipEvent.SeedReached(Endpoint.of("anchor", 7051), SeedKind.ANCHOR, self));
+    monitor.on(new GossipEvent.SeedReached(Endpoint.of("peer", 7051), SeedKind.BOOTSTRAP, PEER));
     observe(channel);
     assertThat(awaitedSources()).singleElement().asString().contains("a peer");
 
-    monitor.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, self);
-    monitor.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, PEER);
+    monitor.on(new GossipEvent.SeedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, self));
+    monitor.on(new GossipEvent.SeedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, PEER));
     observe(channel);
 
     assertThat(awaitedSources()).isEmpty();

@@ -138,5 +138,10 @@ public record Chain(String name, String kinds) {
       Block parsed = Block.parse(block);
       return parsed.kind().equals(".") ? Optional.empty() : Optional.of(parsed);
     }
+
+    @Override
+    public Optional<Long> numberOf(Bytes header) {
+      return summarize(header).map(BlockSummary::number);
+    }
   }
 }

@@ -11,19 +11,21 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
-import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.domain.port.StrictCryptoService;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the blocks of a {@link Chain}, and accepts every identity. */
-public final class ChainCrypto implements MessageCryptoService {
-  public boolean implementsVerifierOf = true;
+public final class ChainCrypto implements StrictCryptoService {
+  public boolean hasVerifier = true;
   public String refusal = "wrong signature";
-  public boolean implementsVerifyContent = true;
 
   /** The sequence number of the configuration with which the node has joined. */
   long present;
@@ -59,15 +61,28 @@ public final class ChainCrypto implements MessageCryptoService {
 
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long number, Bytes block) {
-    return implementsVerifyContent
-        ? new BlockVerdict.Valid()
-        : MessageCryptoService.super.verifyContent(channel, number, block);
+    return new BlockVerdict.Valid();
+  }
+
+  @Override
+  public BlockVerdict verifyHeader(ChannelId channel, long number, Bytes header) {
+    return new BlockVerdict.Refused("a chain has no headers");
+  }
+
+  @Override
+  public Signers signer(ChannelId channel, ValidatedIdentity member) {
+    return Peers.one(member.org(), member.identity());
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
   }
 
   @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
     BlockVerifier verifier = (channel, number, block) -> signedWith(config.sequence(), block);
-    return implementsVerifierOf ? Optional.of(verifier) : Optional.empty();
+    return hasVerifier ? Optional.of(verifier) : Optional.empty();
   }
 
   @Override

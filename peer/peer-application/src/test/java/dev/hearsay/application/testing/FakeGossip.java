@@ -28,7 +28,6 @@ import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.Metric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +53,7 @@ public final class FakeGossip implements ChannelGossip {
   public final List<LeadershipMessage> sent = new ArrayList<>();
   public final List<GossipEvent.Rejected> rejections = new ArrayList<>();
 
-  public final Map<Metric, Long> measured = new TreeMap<>();
+  public final Map<String, Boolean> measured = new TreeMap<>();
 
   /** The responses that are held back while {@link #isSilent} is set. */
   public final List<Runnable> lateResponses = new ArrayList<>();
@@ -88,17 +87,15 @@ public final class FakeGossip implements ChannelGossip {
   private @Nullable ChannelConfig config;
   private @Nullable Follower follower;
 
-  private final class Metrics implements GossipMetrics, Metric.Sink {
+  private final class Metrics implements GossipMetrics {
     @Override
     public void on(GossipEvent event) {
-      if (event instanceof GossipEvent.Rejected rejected) {
-        rejections.add(rejected);
+      switch (event) {
+        case GossipEvent.Rejected rejected -> rejections.add(rejected);
+        case GossipEvent.StandingIn changed -> measured.put("standing in", changed.standingIn());
+        case GossipEvent.WatchingOrderer changed -> measured.put("watching", changed.watching());
+        default -> {}
       }
-    }
-
-    @Override
-    public void measured(Metric metric, ChannelId channel, long value) {
-      measured.put(metric, value);
     }
   }
 

@@ -2,8 +2,8 @@
 package dev.hearsay.application.testing;
 
 import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public final class FakeOrderer implements OrdererClient {
   public void deliver(long delivery, OrderingService.Orderer orderer, DeliverRequest request) {
     current = delivery;
     permitted = 0;
-    requests.add(request.first());
+    requests.add(((DeliverRequest.Range) request).first());
     if (isUnreachable) {
       end(DeliveryEnd.UNREACHABLE);
     } else if (lacksBlocks) {

@@ -8,6 +8,7 @@ import dev.hearsay.domain.port.BackfillableLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class MemoryLedger implements BackfillableLedger {
   public final TreeMap<Long, Bytes> blocks = new TreeMap<>();
   public boolean isFull;
   public boolean failsToForce;
-  public boolean implementsReplace = true;
+  public boolean replaces = true;
   public LongPredicate failsToRead = number -> false;
   public int forces;
   public int closes;
@@ -58,9 +59,7 @@ public final class MemoryLedger implements BackfillableLedger {
 
   @Override
   public boolean replace(long number, Bytes block) {
-    return implementsReplace
-        ? blocks.replace(number, block) != null
-        : BackfillableLedger.super.replace(number, block);
+    return replaces && blocks.replace(number, block) != null;
   }
 
   @Override
@@ -110,5 +109,10 @@ public final class MemoryLedger implements BackfillableLedger {
   @Override
   public void close() {
     closes++;
+  }
+
+  @Override
+  public OptionalLong firstAppended() {
+    return OptionalLong.empty();
   }
 }

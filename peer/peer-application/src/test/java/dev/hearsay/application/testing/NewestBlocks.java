@@ -2,9 +2,9 @@
 package dev.hearsay.application.testing;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Now;
@@ -59,16 +59,6 @@ public final class NewestBlocks {
 
       @Override
       public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
-        if (request.asksForNewest()) {
-          answer(delivery, orderer.endpoint().host(), Objects.requireNonNull(listener));
-        } else {
-          other().deliver(delivery, orderer, request);
-        }
-      }
-
-      @Override
-      public void deliverThrough(
-          long delivery, Orderer orderer, DeliverRequest request, long last) {
         if (!isWatch
             && !usesOther
             && request.content() == Content.HEADERS
@@ -76,16 +66,13 @@ public final class NewestBlocks {
           isWatch = true;
           openWatches++;
         }
-        if (request.asksForNewest()) {
-          deliver(delivery, orderer, request);
+        if (!(request instanceof DeliverRequest.Range range)) {
+          answer(delivery, orderer.endpoint().host(), Objects.requireNonNull(listener));
         } else if (isWatch) {
           watch(
-              delivery,
-              orderer.endpoint().host(),
-              request.first(),
-              Objects.requireNonNull(listener));
+              delivery, orderer.endpoint().host(), range.first(), Objects.requireNonNull(listener));
         } else {
-          other().deliverThrough(delivery, orderer, request, last);
+          other().deliver(delivery, orderer, request);
         }
       }
 

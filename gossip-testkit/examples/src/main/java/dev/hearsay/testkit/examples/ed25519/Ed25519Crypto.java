@@ -15,6 +15,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -158,6 +159,11 @@ public final class Ed25519Crypto
   @Override
   public Bytes sign(Bytes message) {
     return signer.sign(message);
+  }
+
+  @Override
+  public Optional<CertificateDates> certificateDates() {
+    return Optional.empty();
   }
 
   /**

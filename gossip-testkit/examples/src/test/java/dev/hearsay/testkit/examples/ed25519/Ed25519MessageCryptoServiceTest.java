@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
 import dev.hearsay.wire.common.Block;
 import java.io.IOException;
@@ -54,6 +54,11 @@ final class Ed25519MessageCryptoServiceTest extends MessageCryptoServiceContract
   }
 
   @Override
+  protected Optional<SignedData> signatureOfRevokedMember() {
+    return Optional.empty();
+  }
+
+  @Override
   protected Optional<Bytes> blockWithoutData() {
     try {
       Block header = Block.parseFrom(world.block().toArray()).toBuilder().clearData().build();
@@ -91,16 +96,10 @@ final class Ed25519MessageCryptoServiceTest extends MessageCryptoServiceContract
   }
 
   private BlockVerdict verdictUnder(ChannelConfig config) {
-    return world
-        .own()
+    return LedgerCrypto.of(world.own())
         .verifierOf(config)
         .orElseThrow()
         .verifyBlock(CHANNEL, BLOCK_NUMBER, world.block());
-  }
-
-  @Test
-  void noSecurityCheckIsMissing() {
-    assertThat(SecurityCheck.missingFrom(world.own())).isEmpty();
   }
 
   @Override

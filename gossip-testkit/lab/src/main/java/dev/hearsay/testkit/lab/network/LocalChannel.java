@@ -8,12 +8,9 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.discovery.NetworkMember;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.testkit.lab.load.DeliveryTracker;
 import java.util.Collection;
 import java.util.List;
@@ -42,14 +39,18 @@ final class LocalChannel {
   }
 
   /** Returns a listener that records when a node commits each block. */
-  GossipMetrics listenerOf(String node) {
+  CommitListener listenerOf(String node) {
     return new Commits(node, deliveries);
   }
 
-  private record Commits(String node, DeliveryTracker deliveries)
-      implements InlineListener, CommitListener {
-    @Override
-    public void on(GossipEvent event) {}
+  private static final class Commits extends CommitListener.Ignoring {
+    private final String node;
+    private final DeliveryTracker deliveries;
+
+    Commits(String node, DeliveryTracker deliveries) {
+      this.node = node;
+      this.deliveries = deliveries;
+    }
 
     @Override
     public void committing(ChannelId channel, long number, Bytes block) {

@@ -6,7 +6,6 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.NodeStartup;
@@ -166,26 +165,30 @@ public final class LocalNetwork implements AutoCloseable {
   private void prepare(NodeSlot slot) {
     NodeStatistics statistics = new NodeStatistics();
     List<GossipMetrics> all =
-        new ArrayList<>(
-            List.of(
-                statistics, deliveries.listenerOf(slot.name()), channel.listenerOf(slot.name())));
+        new ArrayList<>(List.of(statistics, deliveries.listenerOf(slot.name())));
     all.addAll(listeners.apply(slot));
     NodeObserver observer = feed == null ? null : new NodeObserver(feed, Clock.systemUTC());
     if (observer != null) {
       all.add(observer);
     }
-    NodeMaker maker = NodeMaker.withStrategy(plan.strategies());
+
     Path blockLog = plan.storesBlocks() ? blockLogOf(slot.name()) : null;
     Function<ChannelManager, NodeStartup> wire =
         channels -> {
           StartupPlan startup =
               new StartupPlan(
                   List.of(), channels, DeliveryClientSettings.defaults(Leadership.NONE));
-          return wiring.wire(slot, nodeSettings(), startup, blockLog, all);
+          return wiring.wire(
+              slot,
+              nodeSettings(),
+              plan.strategies(),
+              startup,
+              blockLog,
+              all,
+              channel.listenerOf(slot.name()));
         };
     nodes.put(
-        slot.name(),
-        new LocalNode(slot, statistics, maker, genesis, plan.storesBlocks(), wire, observer));
+        slot.name(), new LocalNode(slot, statistics, genesis, plan.storesBlocks(), wire, observer));
   }
 
   /**

@@ -5,7 +5,7 @@ package dev.hearsay.testkit.lab.network;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.FullNode;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalNode {
   private final NodeSlot slot;
   private final NodeStatistics statistics;
-  private final NodeMaker maker;
+
   private final JoinBlock genesis;
   private final boolean storesBlocks;
   private final Function<ChannelManager, NodeStartup> wire;
@@ -64,14 +64,13 @@ public final class LocalNode {
   LocalNode(
       NodeSlot slot,
       NodeStatistics statistics,
-      NodeMaker maker,
       JoinBlock genesis,
       boolean storesBlocks,
       Function<ChannelManager, NodeStartup> wire,
       @Nullable NodeObserver observer) {
     this.slot = slot;
     this.statistics = statistics;
-    this.maker = maker;
+
     this.genesis = genesis;
     this.storesBlocks = storesBlocks;
     this.wire = wire;
@@ -159,7 +158,7 @@ public final class LocalNode {
     FullNode full =
         node.serve((settings, self, ports, environment, created) -> {
           PausableNode made =
-              new PausableNode(maker.make(settings, self, ports, environment, created));
+              new PausableNode(new GossipNode(settings, self, ports, environment, created));
           pausable.set(made);
           return made;
         });

@@ -36,15 +36,6 @@ public final class NodeStatistics implements InlineListener {
     }
   }
 
-  /**
-   * Returns true to turn off the default event log. Demos and benchmarks print their own results,
-   * and add a separate listener if they want events to be logged.
-   */
-  @Override
-  public boolean replacesLog() {
-    return true;
-  }
-
   /** Returns the number of messages sent and received. */
   public long messages() {
     return messages.sum();

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.lab.network;
 
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.routing.StrategyProvider;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +28,17 @@ public interface NodeWiring extends AutoCloseable {
    * Creates a node and its adapters without starting it.
    *
    * @param blockLog the file in which to store the channel's blocks, or null to not store them
-   * @param listeners the listeners for the node's events; those that implement {@link
-   *     dev.hearsay.application.commit.CommitListener} also observe its commits
+   * @param listeners the listeners for the node's events
+   * @param commits the listener for its commits
    */
   NodeStartup wire(
       NodeSlot slot,
       NodeSettings settings,
+      StrategyProvider strategy,
       StartupPlan plan,
       @Nullable Path blockLog,
-      List<GossipMetrics> listeners);
+      List<GossipMetrics> listeners,
+      CommitListener commits);
 
   /** Closes the resources that the nodes share. Call this method after closing the nodes. */
   @Override

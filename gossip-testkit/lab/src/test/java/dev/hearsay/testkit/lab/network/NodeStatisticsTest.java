@@ -56,7 +56,7 @@ class NodeStatisticsTest extends GossipMetricsContract {
 
   @Test
   void ignoresOtherEvents() {
-    statistics.on(new GossipEvent.InvisibleAbroad());
+    statistics.on(new GossipEvent.HiddenFromOtherOrgs());
 
     assertThat(statistics.messages() + statistics.dials()).isZero();
     assertThat(statistics.rejections()).isEmpty();

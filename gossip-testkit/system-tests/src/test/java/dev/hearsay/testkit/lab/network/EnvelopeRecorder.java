@@ -7,7 +7,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.ForwardingComm;
-import dev.hearsay.testkit.memory.ForwardingListener;
+import dev.hearsay.domain.port.ForwardingCommListener;
 import java.util.Queue;
 
 /** A transport that records all received envelopes. */
@@ -21,15 +21,13 @@ final class EnvelopeRecorder extends ForwardingComm {
 
   @Override
   public void start(CommListener listener) {
-    super.start(new Recorder(listener, recorded));
-  }
-
-  private record Recorder(CommListener target, Queue<Envelope> recorded)
-      implements ForwardingListener {
-    @Override
-    public void received(LinkId link, Envelope envelope) {
-      recorded.add(envelope);
-      target.received(link, envelope);
-    }
+    super.start(
+        new ForwardingCommListener(listener) {
+          @Override
+          public void received(LinkId link, Envelope envelope) {
+            recorded.add(envelope);
+            super.received(link, envelope);
+          }
+        });
   }
 }

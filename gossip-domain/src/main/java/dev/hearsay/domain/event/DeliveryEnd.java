@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.port;
+package dev.hearsay.domain.event;
 
 /**
- * The reason why an orderer stopped sending blocks (orderer delivery §11). An {@link OrdererClient}
+ * The reason why an orderer stopped sending blocks (orderer delivery §11). An {@code OrdererClient}
  * can report any of these reasons except {@link #INVALID_BLOCK} and {@link #LAGGING}. In those two
  * cases, the node itself cancels the delivery.
  */

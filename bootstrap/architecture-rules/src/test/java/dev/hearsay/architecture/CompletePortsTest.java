@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.architecture;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/** An adapter or a wrapper that compiles is complete. */
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
+class CompletePortsTest {
+
+  private static final String FROM_ABSTRACT_METHODS =
+      "Computes its result with the abstract methods, so an override can only be faster.";
+
+  private static final String BACKFILL =
+      "A BackfillableLedger that is passed as a Ledger is backfilled, and serves verified blocks.";
+
+  /** Every default method of a port, and why it is right for an adapter of one's own. */
+  private static final Map<String, String> DEFAULT_METHODS =
+      Map.ofEntries(
+          entry("BlockFormat.configSequence", FROM_ABSTRACT_METHODS),
+          entry("ChannelAuthorizer.isReader", FROM_ABSTRACT_METHODS),
+          entry("Compressor.compress", FROM_ABSTRACT_METHODS),
+          entry("Offload.submitShort", FROM_ABSTRACT_METHODS),
+          entry("Randomness.choose", FROM_ABSTRACT_METHODS),
+          entry("Scheduler.mapping", FROM_ABSTRACT_METHODS),
+          entry("SignatureAlgorithmProvider.create", FROM_ABSTRACT_METHODS),
+          entry("SignatureAlgorithmProvider.keyAlgorithm", FROM_ABSTRACT_METHODS),
+          entry("SignatureAlgorithmProvider.name", FROM_ABSTRACT_METHODS),
+          entry("StreamTransport.create", FROM_ABSTRACT_METHODS),
+          entry("StrictCryptoService.ledgerCrypto", "The service is its own LedgerCrypto."),
+          entry("CryptoProvider.keyAlgorithm", "Generated keys are P-256, as in Fabric."),
+          entry("CryptoProvider.release", "Most adapters hold nothing but memory."),
+          entry("DisseminationStrategy.isPrefixTree", "Only the built-in tree uses the protocol."),
+          entry("DisseminationStrategy.splitsLargeBlocks", "Whole blocks always work."),
+          entry("IdentityValidator.nameOf", "The log shows the PKI-ID instead."),
+          entry("Ledger.appendInvalidConfiguration", "Appends a block that configures nothing."),
+          entry("LedgerStore.backfills", "The node fetches the old blocks."),
+          entry("LedgerStore.contains", "The node opens the ledger to find out."),
+          entry("LedgerStore.isOptional", "A problem with a ledger stops the node."),
+          entry("LedgerStore.replace", "An unusable ledger is never replaced."),
+          entry("LedgerStore.withoutBackfill", "Returns a complete wrapper of the store."),
+          entry("MessageCryptoService.verifiableFrom", "The block is rejected either way."),
+          entry("StreamTransport.settings", "These are the limits of the built-in transports."),
+          entry("TransientStore.executor", "The node calls the store on a thread of its own."),
+          entry("TransientStore.isUnused", "Every commit waits for the store."));
+
+  /** Every test for an adapter's type, and why a wrapper loses nothing that it could forward. */
+  private static final Map<String, String> TYPE_TESTS =
+      Map.ofEntries(
+          entry("ChannelStorage tests for BackfillableLedger", BACKFILL),
+          entry("VerifiedBlocks tests for BackfillableLedger", BACKFILL),
+          entry("ChannelStorage tests for NoLedger", "The node's own stand-in is never wrapped."),
+          entry("AdvisedCrypto tests for ObservantAdvisor", "The node's own outermost wrapper."),
+          entry("EventListeners tests for InlineListener", "A wrapper gets a thread of its own."),
+          entry("ListenerGroup tests for ListenerGroup", "A wrapped group shares one thread."),
+          entry("OffloadPool tests for BlockingLane", "A lane is an argument, not an adapter."),
+          entry("PreviewedAdapters tests for TrustRegistry", "The adapter also logs the warnings."),
+          entry(
+              "PluginAlgorithms tests for SignatureAlgorithmProvider",
+              "Selects the plugins of one kind."));
+
+  /** The interfaces that users implement outside the packages for ports and providers. */
+  private static final Set<String> OTHER_PORTS =
+      Set.of(
+          "CommitListener",
+          "DisseminationStrategy",
+          "GossipService",
+          "LedgerStore",
+          "PrivateDataFormat",
+          "SignatureAlgorithmProvider",
+          "StreamTransport");
+
+  @ArchTest
+  void everyDefaultMethodOfAPortHasAReason(JavaClasses classes) {
+    assertThat(defaultMethods(classes))
+        .containsExactlyInAnyOrderElementsOf(DEFAULT_METHODS.keySet());
+  }
+
+  @ArchTest
+  void noCapabilityHidesBehindATypeTest(JavaClasses classes) {
+    assertThat(typeTests(classes)).containsExactlyInAnyOrderElementsOf(TYPE_TESTS.keySet());
+  }
+
+  @Test
+  void reportsDefaultMethod() {
+    assertThat(defaultMethods(ImportedClasses.FIXTURES)).containsExactly("UntestedPort.isTrusted");
+  }
+
+  @Test
+  void reportsTestsForSubtypesAndSideInterfaces() {
+    assertThat(typeTests(ImportedClasses.FIXTURES))
+        .containsExactlyInAnyOrder(
+            "FindsSideDoors tests for FasterPort",
+            "FindsSideDoors tests for SideInterface",
+            "FindsSideDoors tests for BuiltInAdapter");
+  }
+
+  private static Set<String> defaultMethods(JavaClasses classes) {
+    return classes.stream()
+        .filter(CompletePortsTest::isPort)
+        .flatMap(port -> port.getMethods().stream())
+        .filter(method -> method.reflect().isDefault())
+        .map(method -> method.getOwner().getSimpleName() + "." + method.getName())
+        .collect(Collectors.toSet());
+  }
+
+  /** The test kit is left out, because it is no part of a node. */
+  private static Set<String> typeTests(JavaClasses classes) {
+    Set<String> found = new TreeSet<>();
+    for (JavaClass type : classes) {
+      if (!type.getPackageName().contains(".testkit.")) {
+        ImportedClasses.methodsOf(type).stream()
+            .flatMap(method -> Stream.of(method.instructions.toArray()))
+            .flatMap(CompletePortsTest::typesTestedBy)
+            .filter(classes::contain)
+            .map(classes::get)
+            .filter(tested -> isOpenInterface(tested) || isAdapter(tested))
+            .forEach(tested -> found.add(outerName(type) + " tests for " + tested.getSimpleName()));
+      }
+    }
+    return found;
+  }
+
+  private static String outerName(JavaClass type) {
+    return type.getEnclosingClass().map(CompletePortsTest::outerName).orElse(type.getSimpleName());
+  }
+
+  /** Returns the types in an {@code instanceof}, a {@code switch}, or a call of isInstance. */
+  private static Stream<String> typesTestedBy(AbstractInsnNode instruction) {
+    Stream<Object> operands =
+        switch (instruction) {
+          case TypeInsnNode test when test.getOpcode() == Opcodes.INSTANCEOF ->
+              Stream.of(Type.getObjectType(test.desc));
+          case InvokeDynamicInsnNode call when call.name.equals("typeSwitch") ->
+              Stream.of(call.bsmArgs);
+          case LdcInsnNode literal when callsIsInstanceSoon(literal) -> Stream.of(literal.cst);
+          default -> Stream.empty();
+        };
+    return operands.filter(Type.class::isInstance).map(type -> ((Type) type).getClassName());
+  }
+
+  /** A method reference first checks its receiver for null, which takes three instructions. */
+  private static boolean callsIsInstanceSoon(AbstractInsnNode literal) {
+    return Stream.iterate(literal, Objects::nonNull, AbstractInsnNode::getNext)
+        .limit(5)
+        .anyMatch(next ->
+            (next instanceof MethodInsnNode call && call.name.equals("isInstance"))
+                || (next instanceof InvokeDynamicInsnNode reference
+                    && Arrays.toString(reference.bsmArgs).contains("Class.isInstance")));
+  }
+
+  private static boolean isPort(JavaClass type) {
+    return isOpenInterface(type)
+        && (type.getPackageName().matches(".*\\.domain\\.(port|provider)")
+            || OTHER_PORTS.contains(type.getSimpleName()));
+  }
+
+  /** A sealed interface, and any interface that extends one, describes values. */
+  private static boolean isOpenInterface(JavaClass type) {
+    return type.isInterface()
+        && Stream.concat(Stream.of(type), type.getAllRawInterfaces().stream())
+            .noneMatch(each -> each.reflect().isSealed());
+  }
+
+  private static boolean isAdapter(JavaClass type) {
+    return type.getAllRawInterfaces().stream().anyMatch(CompletePortsTest::isPort);
+  }
+}
