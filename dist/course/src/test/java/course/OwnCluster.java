@@ -12,6 +12,7 @@ import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -244,6 +245,18 @@ final class OwnCluster extends Cluster {
       }
       delivered(id, index);
     }
+
+    @Override
+    public void receiving(LinkId link, int bytes) {}
+
+    @Override
+    public void tlsFailed(LinkId link, TlsFailure cause) {}
+
+    @Override
+    public void deliverCalled(String remoteHost) {}
+
+    @Override
+    public void acceptFailed(String detail) {}
 
     @Override
     public void linkUp(LinkId link, LinkInfo info) {

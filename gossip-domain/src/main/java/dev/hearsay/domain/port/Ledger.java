@@ -60,8 +60,6 @@ public interface Ledger extends BlockReader, AutoCloseable {
    * configuration. A ledger that determines the active configuration on its own must record that
    * this block's configuration is to be ignored.
    *
-   * <p>*
-   *
    * <p>The default implementation appends an ordinary block, which is right for a ledger that
    * relies on the argument {@code configures} of {@link #append}.
    *

@@ -3,6 +3,7 @@ package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.ChannelId;
 

@@ -325,7 +325,6 @@ class TransientDataTest {
         .containsExactly(Bytes.EMPTY);
   }
 
-  /** Private data that write one key, unless they are empty. */
   /** Data with more keys than the store indexes. */
   private static final class TooManyKeys extends OneKey {
     @Override
@@ -334,6 +333,7 @@ class TransientDataTest {
     }
   }
 
+  /** Private data that write one key, unless they are empty. */
   private static class OneKey implements WriteSets {
     @Override
     public List<Purge> purges(Bytes block) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
@@ -45,14 +44,13 @@ public final class MemoryComm implements Comm {
     return name;
   }
 
-  /** Returns no addresses, because each name in a memory network belongs to one node. */
-  @InternalApi
   /** Returns Fabric's limit, whatever the network allows receivers to accept. */
   @Override
   public int maxMessageBytes() {
     return MemoryNetwork.DEFAULT_LARGEST_MESSAGE;
   }
 
+  /** Lists no addresses, because each name in a memory network belongs to one node. */
   @Override
   public Optional<Resolver> resolver() {
     return Optional.of(this::addressesOf);
