@@ -8,7 +8,7 @@ import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.net.GuardedListener;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
@@ -232,7 +232,7 @@ final class DeliverCall implements DeliverStream.Reader {
   }
 
   @Override
-  public void onProbed(Finding finding) {
+  public void onProbed(ProbeResult finding) {
     listener.report(target -> target.probed(delivery, finding));
   }
 

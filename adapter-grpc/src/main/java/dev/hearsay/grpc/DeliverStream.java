@@ -6,7 +6,7 @@ import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
 import io.grpc.CallOptions;
@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * block costs about 250 KB of traffic, and the orderer logs a warning.
  *
  * <p>The connect timeout includes the DNS lookup, so a request that has not failed by then has a
- * connection on which the orderer has answered, unless it is reported as {@link Finding#MISSED}.
+ * connection on which the orderer has answered, unless it is reported as {@link
+ * ProbeResult#MISSED}.
  *
  * <p>Confined to its {@link #context}, which its deliveries share.
  */
@@ -57,7 +58,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
     void onProgress(int bytes);
 
-    void onProbed(Finding finding);
+    void onProbed(ProbeResult finding);
 
     void onConnectTimeout(String reason);
 
@@ -214,7 +215,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
       connection.retire();
       reader.onConnectTimeout("no answer on an open connection");
     } else if (reader != null && !hasResponseBegun && connection.awaitsProof()) {
-      reader.onProbed(Finding.MISSED);
+      reader.onProbed(ProbeResult.MISSED);
     }
   }
 
@@ -224,7 +225,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   }
 
   /** Passes a finding about the connection to the reader. Thread-safe. */
-  void onProbed(Finding finding) {
+  void onProbed(ProbeResult finding) {
     context.execute(() -> {
       if (reader != null) {
         reader.onProbed(finding);

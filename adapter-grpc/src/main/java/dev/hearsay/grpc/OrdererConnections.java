@@ -7,7 +7,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -61,7 +61,7 @@ final class OrdererConnections {
       Status.UNAVAILABLE.withDescription(
           "the connection went silent, although new connections open");
 
-  private static final Status HUNG = Status.UNAVAILABLE.withDescription(Finding.MISSED_ORDERER);
+  private static final Status HUNG = Status.UNAVAILABLE.withDescription(ProbeResult.MISSED_ORDERER);
 
   private final ClientChannels channels;
   private final @Nullable OrdererTls tls;
@@ -296,7 +296,7 @@ final class OrdererConnections {
       }
       hasProofEnded = true;
       if (acceptsCalls()) {
-        report(Finding.ANSWERED);
+        report(ProbeResult.ANSWERED);
       }
     }
 
@@ -308,7 +308,7 @@ final class OrdererConnections {
       return hasMissedOrderer() && !hasProofEnded;
     }
 
-    private void report(Finding finding) {
+    private void report(ProbeResult finding) {
       started.forEach(stream -> stream.onProbed(finding));
     }
 
@@ -346,7 +346,7 @@ final class OrdererConnections {
 
     @Override
     public void reportUnanswered() {
-      report(Finding.UNANSWERED);
+      report(ProbeResult.UNANSWERED);
     }
 
     @Override

@@ -76,7 +76,7 @@ class GrpcOrdererClientContractTest extends OrdererClientContract {
             public void tlsFailed(long delivery, TlsFailure cause) {}
 
             @Override
-            public void probed(long delivery, Finding finding) {}
+            public void probed(long delivery, ProbeResult finding) {}
           });
 
       client.deliver(

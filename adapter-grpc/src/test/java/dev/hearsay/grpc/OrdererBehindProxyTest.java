@@ -11,7 +11,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.wire.tls.TestAuthority;
@@ -52,7 +52,7 @@ class OrdererBehindProxyTest {
 
   private final OrdererRecorder recorder = new OrdererRecorder();
   private final BlockingQueue<ServerCall<byte[], byte[]>> calls = new LinkedBlockingQueue<>();
-  private final BlockingQueue<Finding> findings = new LinkedBlockingQueue<>();
+  private final BlockingQueue<ProbeResult> findings = new LinkedBlockingQueue<>();
   private @Nullable Server proxy;
 
   @AfterEach
@@ -115,16 +115,16 @@ class OrdererBehindProxyTest {
   void hungOrdererIsReportedAsMissedUntilItAnswers() throws IOException, InterruptedException {
     deliver(options -> options, Status.UNIMPLEMENTED);
     ServerCall<byte[], byte[]> emptyCall = nextCall();
-    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(Finding.MISSED);
+    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.MISSED);
 
     emptyCall.close(Status.OK, new Metadata());
 
-    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(Finding.ANSWERED);
+    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.ANSWERED);
   }
 
   private final class Findings implements OrdererListener {
     @Override
-    public void probed(long delivery, Finding finding) {
+    public void probed(long delivery, ProbeResult finding) {
       findings.add(finding);
     }
 

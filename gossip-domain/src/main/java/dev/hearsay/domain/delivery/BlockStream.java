@@ -12,7 +12,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
@@ -446,17 +446,17 @@ public final class BlockStream {
   }
 
   /** Handles what the client has found out about the orderer of a delivery. */
-  public void probed(long delivery, Finding finding, Now now) {
+  public void probed(long delivery, ProbeResult finding, Now now) {
     if (source == null || source.delivery != delivery) {
       return;
     }
-    if (finding == Finding.UNANSWERED) {
+    if (finding == ProbeResult.UNANSWERED) {
       suspicion.unanswered(now);
-    } else if (finding == Finding.ANSWERED) {
+    } else if (finding == ProbeResult.ANSWERED) {
       source.contact = Contact.CONFIRMED;
     } else if (source.contact != Contact.CONFIRMED) {
       source.contact = Contact.MISSED;
-      problem = "%s: %s".formatted(source.orderer.endpoint(), Finding.MISSED_ORDERER);
+      problem = "%s: %s".formatted(source.orderer.endpoint(), ProbeResult.MISSED_ORDERER);
       problemKind = problem;
     }
   }

@@ -32,7 +32,7 @@ public interface OrdererListener {
    * Reports what the client has found out by probing a silent connection. The delivery continues in
    * any case, because an outage may be short. A client that does not probe never calls this method.
    */
-  void probed(long delivery, Finding finding);
+  void probed(long delivery, ProbeResult finding);
 
   /**
    * Reports that a delivery has ended or failed to start. Called once per delivery, unless the
@@ -43,7 +43,7 @@ public interface OrdererListener {
   void ended(long delivery, DeliveryEnd cause, String detail);
 
   /** What a client has found out about the orderer of a delivery that is still open. */
-  enum Finding {
+  enum ProbeResult {
     /**
      * The endpoint answers neither on the delivery's connection nor on a new one. This finding is
      * repeated after each attempt to connect.

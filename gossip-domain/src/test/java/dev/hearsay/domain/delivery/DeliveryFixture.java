@@ -10,7 +10,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.testing.TestRandomness;
 import dev.hearsay.domain.testing.VirtualTime;
 import dev.hearsay.domain.time.Now;
@@ -102,10 +102,10 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
 
   /** The client reports that the current orderer does not answer a probe. */
   void unanswered() {
-    probed(Finding.UNANSWERED);
+    probed(ProbeResult.UNANSWERED);
   }
 
-  void probed(Finding finding) {
+  void probed(ProbeResult finding) {
     stream.probed(last().delivery(), finding, time.now());
   }
 

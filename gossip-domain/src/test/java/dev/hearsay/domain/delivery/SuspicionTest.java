@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryFixture.Request;
 import dev.hearsay.domain.event.DeliveryEnd;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
@@ -206,7 +206,7 @@ class SuspicionTest {
   void idleTimeoutsCostNoRequestIfTheClientHasCheckedItsOrderer(boolean hasChecked, int requests) {
     for (int connection = 0; connection < 10; connection++) {
       if (hasChecked) {
-        delivery.probed(Finding.ANSWERED);
+        delivery.probed(ProbeResult.ANSWERED);
       }
       delivery.pass(60);
       delivery.end(DeliveryEnd.CONNECTION_LOST);
@@ -219,19 +219,19 @@ class SuspicionTest {
   @Test
   void onlyOrdererIsAProblemWhileItHangsBehindAProxy() {
     delivery.orderers = DeliveryFixture.orderers(delivery.last().orderer());
-    delivery.probed(Finding.MISSED);
+    delivery.probed(ProbeResult.MISSED);
 
     suspect(Reason.HEIGHT_OF_A_PEER, 600);
     assertThat(delivery.stream.view().problem()).contains("the orderer does not answer");
 
-    delivery.probed(Finding.ANSWERED);
+    delivery.probed(ProbeResult.ANSWERED);
     delivery.pass(1);
     assertThat(delivery.stream.view().isConnected()).isTrue();
   }
 
   @Test
   void ordererThatHangsBehindAProxyIsNoProblemOnceAnotherOneIsWatched() {
-    delivery.probed(Finding.MISSED);
+    delivery.probed(ProbeResult.MISSED);
 
     delivery.pass(4);
     assertThat(delivery.stream.view().isConnected()).isFalse();

@@ -491,7 +491,6 @@ public abstract class MessageCryptoServiceContract {
   @Test
   @DisplayName("a block without its data needs a correct signature over its header")
   public void headerWithAChangedSignatureOrPreviousHashIsRejected() {
-    MessageCryptoService own = world().own();
     Bytes header = provided(blockWithoutData(), "blockWithoutData");
     for (List<Integer> part : List.of(SIGNATURES, PREVIOUS_HASH)) {
       Bytes forged = fabricBlockWithChanged(part, header);
@@ -542,7 +541,6 @@ public abstract class MessageCryptoServiceContract {
   @Test
   public void theContentOfABlockMustMatchItsHeader() {
     Bytes block = world().block();
-    MessageCryptoService own = world().own();
     assertThat(ledger().verifyContent(CHANNEL, BLOCK_NUMBER, block))
         .isEqualTo(new BlockVerdict.Valid());
     assertRefused(ledger().verifyContent(CHANNEL, BLOCK_NUMBER + 1, block));

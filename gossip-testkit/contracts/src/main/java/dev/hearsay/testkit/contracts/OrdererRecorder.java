@@ -62,7 +62,7 @@ public final class OrdererRecorder implements OrdererListener {
   public void tlsFailed(long delivery, TlsFailure cause) {}
 
   @Override
-  public void probed(long delivery, Finding finding) {}
+  public void probed(long delivery, ProbeResult finding) {}
 
   /** Waits for the next {@code count} blocks of a delivery. Fails if the delivery ends first. */
   public List<Bytes> awaitBlocks(long delivery, int count) {

@@ -31,7 +31,7 @@ public final class AbstractOnly {
   private static @Nullable Object forward(Object adapter, Method method, Object[] arguments)
       throws Throwable {
     Class<?>[] types = method.getParameterTypes();
-    Object[] wrapped = new Object[arguments.length];
+    @Nullable Object[] wrapped = new Object[arguments.length];
     for (int i = 0; i < wrapped.length; i++) {
       wrapped[i] = wrapIfPort(types[i], arguments[i]);
     }

@@ -8,8 +8,11 @@ import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.testkit.contracts.ChannelConfigurationsContract;
 import dev.hearsay.testkit.contracts.CompressorContract;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
+import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
+import dev.hearsay.testkit.contracts.SecurityAdvisorContract;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.testkit.memory.ZeroRunCompressor;
 import org.junit.jupiter.api.Nested;
@@ -20,9 +23,9 @@ class WrappedAdaptersTest {
   @Nested
   class OfCrypto extends KeylessCryptoTest {
     @Override
-    protected World world() {
-      World plain = super.world();
-      return new World(
+    protected MessageCryptoServiceContract.World world() {
+      MessageCryptoServiceContract.World plain = super.world();
+      return new MessageCryptoServiceContract.World(
           AbstractOnly.wrap(MessageCryptoService.class, plain.own()),
           AbstractOnly.wrap(MessageCryptoService.class, plain.colleague()),
           AbstractOnly.wrap(MessageCryptoService.class, plain.other()),
@@ -38,9 +41,9 @@ class WrappedAdaptersTest {
   @Nested
   class OfAdvisor extends KeylessAdvisorTest {
     @Override
-    protected World world() {
-      World plain = super.world();
-      return new World(
+    protected SecurityAdvisorContract.World world() {
+      SecurityAdvisorContract.World plain = super.world();
+      return new SecurityAdvisorContract.World(
           AbstractOnly.wrap(SecurityAdvisor.class, plain.advisor()),
           plain.ownOrg(),
           plain.own(),
@@ -54,9 +57,9 @@ class WrappedAdaptersTest {
   @Nested
   class OfChannels extends KeylessChannelsTest {
     @Override
-    protected World world() {
-      World plain = super.world();
-      return new World(
+    protected ChannelConfigurationsContract.World world() {
+      ChannelConfigurationsContract.World plain = super.world();
+      return new ChannelConfigurationsContract.World(
           AbstractOnly.wrap(ChannelConfigurations.class, plain.channels()),
           plain.crypto(),
           plain.own(),

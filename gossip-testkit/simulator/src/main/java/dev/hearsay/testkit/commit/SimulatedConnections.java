@@ -11,7 +11,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Progress;
 import dev.hearsay.testkit.simulation.Simulation;
@@ -88,7 +88,7 @@ final class SimulatedConnections implements OrdererClient {
           public void tlsFailed(long delivery, TlsFailure cause) {}
 
           @Override
-          public void probed(long delivery, Finding finding) {}
+          public void probed(long delivery, ProbeResult finding) {}
         });
   }
 
@@ -119,7 +119,7 @@ final class SimulatedConnections implements OrdererClient {
     simulation.plan(CONNECT_TIMEOUT, delivery::timeOut);
     if (!isShared) {
       simulation.plan(
-          ROUND_TRIP, () -> delivery.onArrival(() -> delivery.report(Finding.ANSWERED)));
+          ROUND_TRIP, () -> delivery.onArrival(() -> delivery.report(ProbeResult.ANSWERED)));
     }
     client.deliver(number, orderer, request);
     check();
@@ -238,7 +238,7 @@ final class SimulatedConnections implements OrdererClient {
       }
     }
 
-    void report(Finding finding) {
+    void report(ProbeResult finding) {
       listener().probed(number, finding);
     }
 
@@ -249,7 +249,7 @@ final class SimulatedConnections implements OrdererClient {
       } else if (isOpen()
           && !connection.isShared
           && connection.heardNanos == connection.usedNanos) {
-        report(Finding.MISSED);
+        report(ProbeResult.MISSED);
       }
     }
 
@@ -364,7 +364,7 @@ final class SimulatedConnections implements OrdererClient {
 
     @Override
     public void reportUnanswered() {
-      deliveries().forEach(delivery -> delivery.report(Finding.UNANSWERED));
+      deliveries().forEach(delivery -> delivery.report(ProbeResult.UNANSWERED));
     }
 
     @Override

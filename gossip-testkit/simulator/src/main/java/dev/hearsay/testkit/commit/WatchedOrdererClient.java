@@ -66,7 +66,7 @@ final class WatchedOrdererClient implements OrdererClient {
           }
 
           @Override
-          public void probed(long delivery, Finding finding) {
+          public void probed(long delivery, ProbeResult finding) {
             listener.probed(delivery, finding);
           }
 

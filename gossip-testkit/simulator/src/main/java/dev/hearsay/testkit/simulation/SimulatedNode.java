@@ -233,15 +233,16 @@ public final class SimulatedNode {
             this::told);
     NodePorts ports =
         new NodePorts(
-                new FilteredComm(transport),
-                simulation.codec(),
-                cryptoWrapper.apply(keyless),
-                advisorWrapper.apply(keyless),
-                keyless,
-                TlsTrust.NONE,
-                this::emitted)
-            .withCompressor(new ZeroRunCompressor())
-            .withStrategy(strategies);
+            new FilteredComm(transport),
+            simulation.codec(),
+            cryptoWrapper.apply(keyless),
+            advisorWrapper.apply(keyless),
+            keyless,
+            TlsTrust.NONE,
+            this::emitted,
+            new ZeroRunCompressor(),
+            strategies,
+            /* logger= */ null);
     GossipNode created = new GossipNode(settings, self, ports, environment, clock.now());
     created.readBlocksFrom(this::ledgerOf);
     return created;

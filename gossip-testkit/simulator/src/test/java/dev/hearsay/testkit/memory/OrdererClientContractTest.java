@@ -207,7 +207,7 @@ class OrdererClientContractTest {
       public void tlsFailed(long delivery, TlsFailure cause) {}
 
       @Override
-      public void probed(long delivery, Finding finding) {}
+      public void probed(long delivery, ProbeResult finding) {}
 
       private void loseConnection() {
         List.copyOf(running).forEach(delivery -> end(delivery, DeliveryEnd.CONNECTION_LOST));

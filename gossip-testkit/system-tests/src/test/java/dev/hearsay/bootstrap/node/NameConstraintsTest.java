@@ -33,6 +33,7 @@ class NameConstraintsTest {
   private static final OrgId ORG = new OrgId("Org2MSP");
   private static final ChannelId CHANNEL = ChannelId.of("constrained");
 
+  @SuppressWarnings("NullAway.Init") // Set before the first instance is created.
   private static NodeFolder folder;
 
   private final CryptoAdapter crypto = folder.crypto();

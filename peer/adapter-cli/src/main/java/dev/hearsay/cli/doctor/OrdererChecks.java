@@ -374,6 +374,6 @@ final class OrdererChecks {
     public void receiving(long delivery, int bytes) {}
 
     @Override
-    public void probed(long delivery, Finding finding) {}
+    public void probed(long delivery, ProbeResult finding) {}
   }
 }

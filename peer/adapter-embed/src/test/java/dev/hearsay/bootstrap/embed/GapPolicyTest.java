@@ -32,6 +32,7 @@ class GapPolicyTest {
       NodeSettings.defaults().with(NodeSettings.defaults().channels().faster(8));
   private static final int VALIDITY_FLAGS = 2;
 
+  @SuppressWarnings("NullAway.Init") // Set before the first instance is created.
   private static SampleChannel network;
 
   private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();

@@ -24,7 +24,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.OrdererListener.Finding;
+import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -269,7 +269,7 @@ public final class ChannelDelivery {
     }
 
     @Override
-    public void probed(long delivery, Finding finding) {
+    public void probed(long delivery, ProbeResult finding) {
       loop.execute(() -> enqueue(to -> to.probed(delivery, finding, loop.now())));
     }
 

@@ -82,5 +82,5 @@ public final class OrdererWatches implements OrdererListener {
   public void tlsFailed(long delivery, TlsFailure cause) {}
 
   @Override
-  public void probed(long delivery, Finding finding) {}
+  public void probed(long delivery, ProbeResult finding) {}
 }

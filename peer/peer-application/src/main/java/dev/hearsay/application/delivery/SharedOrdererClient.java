@@ -70,7 +70,7 @@ public final class SharedOrdererClient implements AutoCloseable {
     }
 
     @Override
-    public void probed(long number, Finding finding) {
+    public void probed(long number, ProbeResult finding) {
       Route route = routes.get(number);
       if (route != null) {
         route.view().report(listener -> listener.probed(route.delivery(), finding));

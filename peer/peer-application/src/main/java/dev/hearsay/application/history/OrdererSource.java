@@ -117,7 +117,7 @@ final class OrdererSource implements BlockSource {
     public void tlsFailed(long delivery, TlsFailure cause) {}
 
     @Override
-    public void probed(long delivery, Finding finding) {}
+    public void probed(long delivery, ProbeResult finding) {}
   }
 
   /** The delivery of one batch. */
