@@ -78,6 +78,14 @@ public interface CommListener {
   void refused(Rejection reason, String remoteHost, String detail);
 
   /**
+   * Reports that the transport cannot accept connections, and will try again. An implementation
+   * must rate-limit its logging.
+   *
+   * @param detail a one-line description for the log
+   */
+  void acceptFailed(String detail);
+
+  /**
    * Reports that a Fabric client application called the Deliver service, which a node does not
    * offer. Only a transport that Fabric clients can connect to needs to report this. As with {@link
    * #refused}, an implementation must rate-limit its logging.
@@ -85,12 +93,4 @@ public interface CommListener {
    * @param remoteHost the remote socket address without its port
    */
   void deliverCalled(String remoteHost);
-
-  /**
-   * Reports that the transport cannot accept connections, and will try again. An implementation
-   * must rate-limit its logging.
-   *
-   * @param detail a one-line description for the log
-   */
-  void acceptFailed(String detail);
 }
