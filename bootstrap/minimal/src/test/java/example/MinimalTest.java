@@ -1,30 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package example;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MinimalTest {
 
   @Test
-  void blockTravelsOverGrpcAndThenOverItsReplacement(@TempDir Path directory) throws Exception {
-    List<String> lines = new ArrayList<>();
+  void blockTravelsOverGrpcAndThenOverItsReplacement() throws Exception {
+    PrintStream console = System.out;
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(output, true, UTF_8));
+    try {
+      Minimal.main(new String[0]);
+    } finally {
+      System.setOut(console);
+    }
+    console.print(output.toString(UTF_8));
 
-    Minimal.run(directory, lines::add);
-
-    lines.forEach(System.out::println);
-    assertThat(lines)
+    assertThat(output.toString(UTF_8).lines().filter(line -> line.startsWith("received")))
         .satisfiesExactly(
-            line -> assertThat(line).matches("received block 1 from 127.0.0.1:\\d+ over GrpcComm"),
-            line -> assertThat(line).isEqualTo("received block 1 from alice:7051 over MemoryComm"));
+            line -> assertThat(line).matches("received block 1 from 127.0.0.1:\\d+"),
+            line -> assertThat(line).isEqualTo("received block 1 from alice:7051"));
   }
 
   /** These types are public API, so their names do not change. */

@@ -7,6 +7,7 @@ import com.google.inject.util.Modules;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.SendCriteria;
@@ -47,14 +48,13 @@ public class TwoOrganizations {
         var b = start(second.bootstrap(a.selfMembershipInfo().externalEndpoint().text()));
         var c = start(third)) {
       var channel = network.channel(CHANNEL, a.selfMembershipInfo().externalEndpoint().text());
-      var publisher = new Replica(a, channel, block -> {});
-      new Replica(b, channel, block -> {});
-      new Replica(c, channel, block -> print("c", TransactionPayloads.in(block).getFirst()));
+      var log = a.follow(channel, new InMemoryChannelStore(), (number, block) -> {});
+      b.follow(channel, new InMemoryChannelStore(), (number, block) -> {});
+      c.follow(channel, new InMemoryChannelStore(), (number, block) -> print("c", textOf(block)));
 
       var orderer = network.orderer(CHANNEL); // Each orderer creates a chain of its own.
-      var block = orderer.next("hello");
-      publisher.publish(block.number(), block.serialized());
-      publisher.awaitCopies(2);
+      log.publish(1, orderer.next("hello").serialized());
+      log.awaitCopies(2, TIMEOUT);
 
       a.acceptPassThrough(
               MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class))
@@ -68,6 +68,10 @@ public class TwoOrganizations {
       Await.result(
           c.sendByCriteria(GossipMessage.of(new PrivateDataMessage(payload)), toA), TIMEOUT);
     }
+  }
+
+  static Bytes textOf(Bytes block) {
+    return TransactionPayloads.in(block).getFirst();
   }
 
   static void print(String node, Bytes text) {

@@ -10,7 +10,10 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.wire.config.FabricBlockFormat;
+import java.util.Optional;
 
 /**
  * A codec that encodes and decodes gossip messages the way Fabric does, using the protobuf classes
@@ -29,6 +32,8 @@ public final class ProtobufCodec implements MessageCodec {
    * memory budget imposes a stricter limit.
    */
   public static final int MAX_PARTS = 1 << 18;
+
+  private static final FabricBlockFormat BLOCKS = new FabricBlockFormat();
 
   @Override
   public Decoded<SignedMessage> decode(Envelope envelope) {
@@ -95,5 +100,15 @@ public final class ProtobufCodec implements MessageCodec {
 
   private static <T> Decoded<T> failed(DecodeFailure reason, String detail) {
     return new Decoded.Failed<>(reason, detail);
+  }
+
+  @Override
+  public long lastConfigurationOf(Bytes block) {
+    return BLOCKS.summarize(block).map(BlockSummary::lastConfiguration).orElse(0L);
+  }
+
+  @Override
+  public Optional<Long> configSequenceOf(Bytes block) {
+    return BLOCKS.configSequence(block);
   }
 }

@@ -43,8 +43,10 @@ final class GossipSection {
         connections(),
         discovery(),
         push(),
-        TrustSettings.withPull(
-            CertStoreSettings.withPull(pull(PullSettings.defaults(), pullInterval().dividedBy(8)))),
+        TrustSettings.defaults()
+            .withPull(
+                CertStoreSettings.defaults()
+                    .withPull(pull(PullSettings.defaults(), pullInterval().dividedBy(8)))),
         channels(),
         service(),
         features());

@@ -98,6 +98,8 @@ final class CommandHandler {
       case Command.UpdateLedgerHeight(var channel, long height, var hash, long advertised) ->
           doneIf(
               channels.updateLedgerHeight(channel, height, hash, advertised, now), ticket, channel);
+      case Command.ShareBelow(var channel, long number) ->
+          doneIf(channels.shareBelow(channel, number), ticket, channel);
       case Command.UpdateChaincodes(var channel, var chaincodes) -> {
         if (channels.updateChaincodes(channel, chaincodes, now)) {
           channels.whenSigned(channel, () -> outputs.done(ticket), now);
@@ -116,7 +118,7 @@ final class CommandHandler {
       case Command.SubscribePassThrough(long id, var interest) -> subscribe.toPeers(id, interest);
       case Command.SubscribeUnclaimed(long id, var interest) -> subscribe.toUnclaimed(id, interest);
       case Command.Decline(var message) -> subscribe.declined(message, now);
-      case Command.SubscriberCalledDone(long id) -> subscribe.calledDone(id, now);
+
       case Command.Unsubscribe(long id) -> subscribe.end(id, now);
       case Command.Suspect(var cleared) -> revalidate.allExcept(cleared, now);
       case Command.Stop(var timeout) -> stop.begin(timeout, now);

@@ -240,6 +240,9 @@ public sealed interface Input {
     /** Leaves a channel. The channel can be joined again later. */
     record LeaveChannel(ChannelId channel) implements InChannel {}
 
+    /** Withholds the blocks from {@code number} on, which is unsigned, from other organizations. */
+    record ShareBelow(ChannelId channel, long number) implements InChannel {}
+
     /**
      * Reports that the application's ledger holds all blocks below {@code height}, which is
      * unsigned.
@@ -421,14 +424,8 @@ public sealed interface Input {
      * Subscribes to verified channel messages.
      *
      * @param subscription a unique number chosen by the application
-     * @param needsDone whether a block stays unread until the application calls {@code done()}
      */
-    record Subscribe(long subscription, Interest interest, boolean needsDone) implements Immediate {
-      /** Creates the command for a subscriber whose blocks need no call from the application. */
-      public Subscribe(long subscription, Interest interest) {
-        this(subscription, interest, false);
-      }
-    }
+    record Subscribe(long subscription, Interest interest) implements Immediate {}
 
     /**
      * Subscribes to messages as they arrive, before they are checked.
@@ -451,9 +448,6 @@ public sealed interface Input {
       /** A subscriber reports at the latest when it has read this many bytes. */
       public static final long MAX_UNREPORTED_BYTES = 64 << 10;
     }
-
-    /** Reports the first time that a subscriber calls {@code done()}. */
-    record SubscriberCalledDone(long subscription) implements Immediate {}
 
     /** Cancels a subscription. */
     record Unsubscribe(long subscription) implements Immediate {}

@@ -136,7 +136,11 @@ public record NodePorts(
     }
 
     private <P> P wrapped(Class<P> type, P adapter) {
-      return type.equals(port) ? type.cast(wrapper.apply(port.cast(adapter))) : adapter;
+      return type.equals(port)
+          ? Objects.requireNonNull(
+              type.cast(wrapper.apply(port.cast(adapter))),
+              () -> "the wrapper of %s returned null".formatted(port.getSimpleName()))
+          : adapter;
     }
   }
 }

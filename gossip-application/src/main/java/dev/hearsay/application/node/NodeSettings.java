@@ -9,7 +9,8 @@ import dev.hearsay.domain.routing.PushSettings;
 
 /**
  * The settings of a node, with one record per component. Create instances with {@link #defaults}
- * and {@code with}, because later releases add components.
+ * and {@code with}. Only those methods, {@link #faster} and the accessors are promised, here and in
+ * the records inside, because later releases add settings.
  *
  * @param connections the settings for links, send queues and dialing
  * @param discovery the membership settings

@@ -41,9 +41,7 @@ final class Subscribe {
     long subscription = command.subscription();
     ChannelId channel = command.interest().channel();
     subscribers.add(subscription, command.interest(), now);
-    if (command.needsDone()) {
-      subscribers.awaitFirstDone(subscription, true);
-    }
+
     Consumer<Now> reportPast =
         ignored -> subscribers.skip(subscription, channels.pastBlocks(channel));
     if (channels.isJoined(channel)) {
@@ -74,13 +72,6 @@ final class Subscribe {
     subscribers.read(read, now);
   }
 
-  /** Stops advising a subscriber to call {@code done()}, because it does. */
-  void calledDone(long subscription, Now now) {
-    subscribers
-        .awaitFirstDone(subscription, false)
-        .ifPresent(channel -> applyBackpressure(channel, now));
-  }
-
   /** Updates which blocks the channels accept after a subscriber has fallen behind or caught up. */
   void admissionChanged(Now now) {
     channels.views().forEach(view -> applyBackpressure(view.channel(), now));
@@ -88,7 +79,7 @@ final class Subscribe {
 
   /** Tells a channel which blocks its subscribers have room for. */
   void applyBackpressure(ChannelId channel, Now now) {
-    channels.awaitDone(channel, subscribers.isAwaitingDone(channel));
+
     channels.blockAdmission(channel, subscribers.admission(channel), now);
   }
 

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -70,9 +69,6 @@ final class Subscribers {
   /** The number of subscribers that restrict the blocks of a channel, or of all channels. */
   private final Map<Restriction, Integer> restrictions = new HashMap<>();
 
-  /** The number of those subscribers that have yet to call {@code done()} for the first time. */
-  private final Map<ChannelId, Integer> awaitingDone = new HashMap<>();
-
   private long heldBlockBytes;
   private long heldOtherBytes;
   private long maxTotalBytes = Long.MAX_VALUE;
@@ -118,24 +114,6 @@ final class Subscribers {
     subscribers.add(subscriber);
     byHolding.put(subscriber.holding(), subscriber);
     reportIf(subscriber.updateAdmission(), now);
-  }
-
-  /**
-   * Sets whether a subscriber has to call {@code done()} on its blocks, and has never done so.
-   *
-   * @return the subscriber's channel, or empty if the subscriber is not registered
-   */
-  Optional<ChannelId> awaitFirstDone(long id, boolean isAwaiting) {
-    Optional<Subscriber> found = subscribers.find(id);
-    found.ifPresent(subscriber -> subscriber.awaitFirstDone(isAwaiting));
-    return found.map(subscriber -> subscriber.interest.channel());
-  }
-
-  /**
-   * Returns whether a subscriber that restricts a channel's blocks has never called {@code done()}.
-   */
-  boolean isAwaitingDone(ChannelId channel) {
-    return awaitingDone.containsKey(channel);
   }
 
   /** Tells a subscriber, if it is still registered, which blocks came before its subscription. */
@@ -304,9 +282,7 @@ final class Subscribers {
           BlockGate.describeGap(channel, awaitedBlock.getAsLong()));
     } else {
       rejections.add(
-          Rejection.SUBSCRIBER_FULL,
-          nameOf(subscriber.id),
-          BlockGate.describeBacklog(channel, subscriber.isAwaitingFirstDone));
+          Rejection.SUBSCRIBER_FULL, nameOf(subscriber.id), BlockGate.describeBacklog(channel));
     }
   }
 
@@ -365,7 +341,6 @@ final class Subscribers {
 
     private BlockAdmission admission = BlockAdmission.ALL;
     private boolean watched;
-    private boolean isAwaitingFirstDone;
 
     Subscriber(long id, Interest interest) {
       this.id = id;
@@ -380,12 +355,6 @@ final class Subscribers {
     @Override
     public Interest interest() {
       return interest;
-    }
-
-    private void awaitFirstDone(boolean isAwaiting) {
-      countRestriction(-1);
-      isAwaitingFirstDone = isAwaiting;
-      countRestriction(1);
     }
 
     private Holding holding() {
@@ -432,8 +401,6 @@ final class Subscribers {
         Restriction restriction = new Restriction(interest.channel(), admission);
         restrictions.merge(restriction, change, Integer::sum);
         restrictions.remove(restriction, 0);
-        awaitingDone.merge(interest.channel(), isAwaitingFirstDone ? change : 0, Integer::sum);
-        awaitingDone.remove(interest.channel(), 0);
       }
     }
 

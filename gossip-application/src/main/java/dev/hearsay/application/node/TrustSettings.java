@@ -17,12 +17,13 @@ public record TrustSettings(
 
   /** Returns Fabric's defaults with the default verification limits. */
   public static TrustSettings defaults() {
-    return withPull(CertStoreSettings.defaults());
+    return new TrustSettings(
+        IdentitySettings.defaults(), CertStoreSettings.defaults(), CheckSettings.defaults());
   }
 
-  /** Returns the defaults with the given identity pull settings. */
-  public static TrustSettings withPull(CertStoreSettings pull) {
-    return new TrustSettings(IdentitySettings.defaults(), pull, CheckSettings.defaults());
+  /** Returns a copy with the given identity pull settings. */
+  public TrustSettings withPull(CertStoreSettings other) {
+    return new TrustSettings(identities, other, checks);
   }
 
   /** Returns a copy with the pull intervals divided by {@code factor}. */

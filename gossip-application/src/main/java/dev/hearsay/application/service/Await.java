@@ -6,6 +6,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.platform.Deadline;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,15 @@ public final class Await {
           .toCompletableFuture()
           .get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     } catch (ExecutionException failed) {
+      throw unchecked(failed.getCause());
+    }
+  }
+
+  /** Waits for a stage that the node is certain to complete, and throws its exception unwrapped. */
+  static void uninterruptibly(CompletionStage<?> stage) {
+    try {
+      stage.toCompletableFuture().join();
+    } catch (CompletionException failed) {
       throw unchecked(failed.getCause());
     }
   }

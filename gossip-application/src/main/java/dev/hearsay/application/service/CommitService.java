@@ -10,14 +10,15 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.port.BlockReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A node as the peer sees it: the gossip service, and the operations that only a node with a ledger
- * needs. Thread-safe.
+ * A node as the peer and a {@link ChannelLog} see it: the gossip service, and the operations that
+ * only a node with a ledger needs. Thread-safe.
  */
 @InternalApi
 public interface CommitService extends GossipService {
@@ -32,11 +33,24 @@ public interface CommitService extends GossipService {
       ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted);
 
   /**
-   * Subscribes like {@link GossipService#acceptChain} for the node's own ledger, whose backlog is
-   * never caused by a forgotten {@link BlockDelivery#done}.
+   * Subscribes to a channel's blocks on behalf of a ledger. While too many blocks are unread, only
+   * the lowest missing blocks are delivered. Subscribe before joining the channel.
    */
   @InternalApi
-  Feed<ChainNews> acceptForLedger(ChannelId channel);
+  Feed<ChainNews> acceptChain(ChannelId channel);
+
+  /** Sets the ledger from which a channel's old blocks are served, replacing any previous one. */
+  @InternalApi
+  void serveBlocks(ChannelId channel, BlockReader ledger);
+
+  /**
+   * Reports the height like {@link #updateLedgerHeight(long, ChannelId)}, with the hash that the
+   * next block must contain.
+   *
+   * @param lastHash the hash of the last block, or empty if it is unknown
+   */
+  @InternalApi
+  CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel);
 
   /** Subscribes like {@link #accept}, for a reader that has no thread to wait with. */
   @InternalApi

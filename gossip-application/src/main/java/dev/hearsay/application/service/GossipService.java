@@ -2,12 +2,13 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -33,20 +34,27 @@ import java.util.concurrent.CompletionStage;
  * <p><b>Isolation.</b> No argument or callback can stop the node, unless it exhausts the heap. An
  * invalid argument, such as a null anywhere inside it, is rejected on the caller's thread with an
  * {@link IllegalArgumentException} that names the parameter. Predicates, consumers, {@linkplain
- * GossipMetrics listeners} and ledgers never run on the node's own thread. They may block, throw
- * and call the node.
+ * GossipMetrics listeners} and stores never run on the node's own thread. They may block, throw and
+ * call the node.
  */
 public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
-   * Reports the height like {@link #updateLedgerHeight(long, ChannelId)}, for a ledger that was
-   * written during an earlier run. The node has not seen that ledger's last block, so it needs the
-   * block's hash to check that the next block continues the chain.
+   * Joins a channel, keeps its blocks in a store, and passes each block to a consumer, in order.
+   * The consumer never gets a later block in place of a missing one. Returns once the node has
+   * joined the channel.
    *
-   * @param lastHash the hash of the last block as returned by {@link
-   *     dev.hearsay.domain.port.MessageCryptoService#linkOf}, or empty if unknown
+   * @param config the channel's latest configuration that the application knows
+   * @param store an empty store, or the one from an earlier run; the application closes it after
+   *     the node
+   * @throws IllegalArgumentException if the configuration cannot be used
+   * @throws IllegalStateException if the node has already joined the channel, or has stopped
    */
-  CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel);
+  ChannelLog follow(ChannelConfig config, ChannelStore store, BlockConsumer consumer);
+
+  /** Follows a channel like the other overload, with a choice about blocks that no peer has. */
+  ChannelLog follow(
+      ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps);
 
   /**
    * Limits the total size of the blocks that the node keeps for other peers, across all channels.
@@ -69,44 +77,13 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Gossips a block, like {@link #gossip(GossipMessage)}. The node does not deliver the block to
-   * its own subscribers.
+   * its own subscribers. To store the block as well, use {@link ChannelLog#publish}.
    *
    * @param number the block's own number, unsigned. The node does not check it. With a wrong
    *     number, peers reject the block, and later calls can fail with {@link ForkedBlockException}
    * @param block the serialized block
    */
   CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block);
-
-  /**
-   * Subscribes to a channel's blocks on behalf of a ledger. Each block counts as unread until
-   * {@link BlockDelivery#done()} is called. While too many blocks are unread, only the lowest
-   * missing blocks are delivered. If the channel stops waiting for a block, the reader receives
-   * {@link BlockNews.GivenUp}. If a block after a gap turns out to belong to a fork, the correct
-   * block with the same number is delivered as well. The node does not need to have joined the
-   * channel yet.
-   */
-  Subscription<BlockNews> acceptBlocks(ChannelId channel);
-
-  /**
-   * Subscribes like {@link #acceptBlocks}, but before delivering the correct blocks, also tells the
-   * reader which blocks belong to a fork.
-   */
-  Subscription<? extends ChainNews> acceptChain(ChannelId channel);
-
-  /**
-   * Sets the ledger from which a channel's old blocks are served to other peers, replacing any
-   * previous ledger. Without a ledger, peers receive only the blocks that the node has in memory.
-   * The peer calls this for its own ledgers.
-   */
-  void serveBlocks(ChannelId channel, BlockReader ledger);
-
-  /**
-   * Sets whether a channel waits indefinitely for missing blocks. By default, a channel skips the
-   * blocks that no reachable peer has, which can happen within seconds while their only holder is
-   * down. Require every block only if the application {@linkplain #serveBlocks serves} the blocks
-   * below its height. The node does not need to have joined the channel yet.
-   */
-  void requireEveryBlock(ChannelId channel, boolean required);
 
   /**
    * Returns the number of messages that this node has queued for each peer because the peer or the

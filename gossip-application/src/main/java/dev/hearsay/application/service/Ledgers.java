@@ -37,6 +37,10 @@ final class Ledgers {
     readers.put(channel, ledger);
   }
 
+  void remove(ChannelId channel) {
+    readers.remove(channel);
+  }
+
   /**
    * Returns a reader for a channel's ledger. The reader never throws. If the application has not
    * registered a ledger, the reader does not find any blocks.

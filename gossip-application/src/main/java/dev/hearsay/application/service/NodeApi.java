@@ -33,6 +33,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -63,6 +64,7 @@ abstract class NodeApi implements CommitService {
   final SubscriptionQueues subscriptions;
   final CallbackPool consumers = new CallbackPool("subscriber");
   final Ledgers ledgers;
+  final FollowedChannels followed;
   private final DirectMessages sending;
   private final MessagePublisher publishing;
   private final int maxMetadataBytes;
@@ -77,6 +79,7 @@ abstract class NodeApi implements CommitService {
   NodeApi(NodeSettings settings, NodePorts ports, Supplier<Now> clock) {
     this.ports = ports;
     this.ledgers = new Ledgers(clock, ports.metrics());
+    this.followed = new FollowedChannels(this, settings.channels().blocks().lossPatience(), clock);
     this.deliverCalls = new DeliverCallLog(clock);
     this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
@@ -245,6 +248,7 @@ abstract class NodeApi implements CommitService {
     return commands.execute(new Command.UpdateLedgerHeight(channel, height));
   }
 
+  @InternalApi
   @Override
   public CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel) {
     Arguments.requireComplete("lastHash", lastHash);
@@ -349,22 +353,31 @@ abstract class NodeApi implements CommitService {
     return subscriptions.accept(filter);
   }
 
-  @Override
-  public Subscription<BlockNews> acceptBlocks(ChannelId channel) {
-    Arguments.requireComplete("channel", channel);
-    return subscriptions.acceptBlocks(channel, BlockNews.class);
-  }
-
-  @Override
-  public Subscription<ChainNews> acceptChain(ChannelId channel) {
-    Arguments.requireComplete("channel", channel);
-    return subscriptions.acceptBlocks(channel, ChainNews.class);
-  }
-
   @InternalApi
   @Override
-  public Feed<ChainNews> acceptForLedger(ChannelId channel) {
-    return subscriptions.acceptForLedger(channel);
+  public Feed<ChainNews> acceptChain(ChannelId channel) {
+    return subscriptions.acceptChain(channel);
+  }
+
+  @Override
+  public ChannelLog follow(ChannelConfig config, ChannelStore store, BlockConsumer consumer) {
+    return follow(config, store, consumer, GapPolicy.waitForEveryBlock());
+  }
+
+  @Override
+  public ChannelLog follow(
+      ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {
+    Arguments.requireComplete("config", config);
+    Arguments.requirePresent("store", store);
+    Arguments.requirePresent("consumer", consumer);
+    Arguments.requirePresent("gaps", gaps);
+    return followed.follow(config, store, consumer, gaps);
+  }
+
+  /** Returns whether the node is in a channel, or has begun to join it. */
+  boolean isInOrJoining(ChannelId channel) {
+    return joining.containsKey(channel)
+        || view().channel(channel).filter(joined -> !joined.left()).isPresent();
   }
 
   @InternalApi
@@ -373,17 +386,12 @@ abstract class NodeApi implements CommitService {
     return subscriptions.accept(filter);
   }
 
+  @InternalApi
   @Override
   public void serveBlocks(ChannelId channel, BlockReader ledger) {
     Arguments.requireComplete("channel", channel);
     Arguments.requirePresent("ledger", ledger);
     ledgers.put(channel, ledger);
-  }
-
-  @Override
-  public void requireEveryBlock(ChannelId channel, boolean required) {
-    Arguments.requireComplete("channel", channel);
-    commands.send(new Command.RequireEveryBlock(channel, required));
   }
 
   @Override

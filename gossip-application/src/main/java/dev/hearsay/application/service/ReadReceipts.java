@@ -28,18 +28,15 @@ final class ReadReceipts {
   private final Load blockStep;
   private final Load otherStep;
   private final BiConsumer<Load, Load> report;
-  private final Runnable onFirstDone;
-  private final AtomicBoolean hasCalledDone = new AtomicBoolean();
+
   private final AtomicReference<Sum> sum = new AtomicReference<>(Sum.ZERO);
 
   /**
    * Creates the receipts of one subscription.
    *
    * @param report receives the totals for blocks and for other messages
-   * @param onFirstDone runs at the first call of {@link #calledDone}
    */
-  ReadReceipts(ServiceSettings settings, BiConsumer<Load, Load> report, Runnable onFirstDone) {
-    this.onFirstDone = onFirstDone;
+  ReadReceipts(ServiceSettings settings, BiConsumer<Load, Load> report) {
     this.report = report;
     this.blockStep = settings.unreadBlocks().part(PARTS);
     this.otherStep = settings.unreadMessages().part(PARTS);
@@ -53,15 +50,6 @@ final class ReadReceipts {
         add(isBlock, new Load(1, bytes));
       }
     };
-  }
-
-  /**
-   * Records that the subscriber calls {@code done()}, which the totals may not show for a while.
-   */
-  void calledDone() {
-    if (hasCalledDone.compareAndSet(false, true)) {
-      onFirstDone.run();
-    }
   }
 
   /** Adds messages that were read, and reports the total if it has reached the threshold. */

@@ -521,6 +521,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   /** Consumers get their last moment while they can still use the node. */
   private void endConsumers() {
     subscriptions.endConsumers();
+    followed.stopAll();
     consumers.awaitTasks(Deadline.after(CONSUMER_GRACE));
   }
 

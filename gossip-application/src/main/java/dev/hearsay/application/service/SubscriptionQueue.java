@@ -224,19 +224,11 @@ final class SubscriptionQueue<T> implements Feed<T> {
         });
   }
 
-  /** A block on which the consumer fails must not stay unread, or its channel would stall. */
   private void pass(T message, Consumer<? super T> consumer) {
     if (isNodeClosing.getAsBoolean()) {
       close();
-      return;
-    }
-    try {
+    } else {
       consumer.accept(message);
-    } catch (Throwable thrown) {
-      if (message instanceof BlockDelivery block) {
-        block.markRead();
-      }
-      throw thrown;
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
@@ -72,51 +73,26 @@ final class SubscriptionQueues {
         });
   }
 
-  /**
-   * Subscribes to the blocks of a channel.
-   *
-   * @param kind the event type, {@link BlockNews} or {@link ChainNews}; events of other types are
-   *     dropped
-   */
-  <N extends ChainNews> Feed<N> acceptBlocks(ChannelId channel, Class<N> kind) {
-    return acceptBlocks(channel, kind, /* needsDone= */ true);
-  }
-
-  /** See {@link CommitService#acceptForLedger}. */
-  Feed<ChainNews> acceptForLedger(ChannelId channel) {
-    return acceptBlocks(channel, ChainNews.class, /* needsDone= */ false);
-  }
-
-  private <N extends ChainNews> Feed<N> acceptBlocks(
-      ChannelId channel, Class<N> kind, boolean needsDone) {
+  /** See {@link CommitService#acceptChain}. */
+  Feed<ChainNews> acceptChain(ChannelId channel) {
     return subscribe(
-        new MessageFilter<N>(MessageFilter.blocksOf(channel).interest(), news -> true),
-        (id, interest) -> new Command.Subscribe(id, interest, needsDone),
-        (output, queue, receipts) -> {
-          ChainNews news = news(output, receipts);
-          if (kind.isInstance(news)) {
-            queue.put(kind.cast(news), () -> {});
-          }
-        });
+        new MessageFilter<ChainNews>(MessageFilter.blocksOf(channel).interest(), news -> true),
+        Command.Subscribe::new,
+        (output, queue, receipts) -> queue.put(news(output, receipts), () -> {}));
   }
 
   private static ChainNews news(Output output, ReadReceipts receipts) {
-    if (output instanceof Output.OfBlocks(long ignored, ChannelId channel, var event)) {
+    if (output instanceof Output.OfBlocks(long ignored, var channel, var event)) {
       return switch (event) {
-        case BlockEvent.Skipped(BlockRange(long from, long to)) ->
-            new BlockNews.GivenUp(channel, from, to);
+        case BlockEvent.Skipped(BlockRange(long from, long to)) -> new ChainNews.GivenUp(from, to);
         case BlockEvent.Withdrawn(BlockRange(long from, long to)) ->
-            new ChainNews.Withdrawn(channel, from, to);
+            new ChainNews.Withdrawn(from, to);
       };
     }
     if (output instanceof Output.Delivered(long ignored, ChannelMessage message)
         && message.content() instanceof Content.DataMessage(Content.Payload payload)) {
-      return new BlockDelivery(
-          message.channel(),
-          payload.number(),
-          payload.block(),
-          receipt(receipts, message),
-          receipts::calledDone);
+      return new ChainNews.Delivered(
+          new ReorderBuffer.Item(payload.number(), payload.block(), receipt(receipts, message)));
     }
     throw new IllegalArgumentException("not a block: " + output);
   }
@@ -199,8 +175,7 @@ final class SubscriptionQueues {
   private ReadReceipts receiptsOf(long id) {
     return new ReadReceipts(
         settings,
-        (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others)),
-        () -> commands.send(new Command.SubscriberCalledDone(id)));
+        (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others)));
   }
 
   private void unsubscribe(long id) {

@@ -10,13 +10,13 @@
  * dev.hearsay.application.service.NodeRuntime}. The rest of the API supports its methods:
  *
  * <ul>
+ *   <li>Following a channel: a {@link dev.hearsay.application.service.ChannelLog} keeps the blocks
+ *       in a store, such as an {@link dev.hearsay.application.service.InMemoryChannelStore}, and
+ *       passes them to a {@link dev.hearsay.application.service.BlockConsumer}.
  *   <li>Waiting for a stage: {@link dev.hearsay.application.service.Await}.
  *   <li>Receiving: a {@link dev.hearsay.application.service.Subscription} yields the messages that
  *       a {@link dev.hearsay.application.service.MessageFilter} selects, such as an {@link
- *       dev.hearsay.application.service.IncomingMessage}. A ledger reads {@link
- *       dev.hearsay.application.service.BlockNews} or {@link
- *       dev.hearsay.application.service.ChainNews}, and marks each {@link
- *       dev.hearsay.application.service.BlockDelivery} as done.
+ *       dev.hearsay.application.service.IncomingMessage}.
  *   <li>Selecting peers: {@link dev.hearsay.application.service.SendCriteria} and {@link
  *       dev.hearsay.application.service.PeerSignature}.
  *   <li>Failures: the exceptions in this package.

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.node.ServiceSettings;
-import dev.hearsay.application.service.BlockNews;
+import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.NotEnoughPeersException;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.SendCriteria;
@@ -123,10 +123,10 @@ class CallOrderTest {
   @Test
   void subscriberLearnsOfTheHeightThatWasReportedBeforeIt() throws InterruptedException {
     var ignored = List.of(alice.joinChan(config(SLOW)), alice.updateLedgerHeight(5, CHANNEL));
-    try (Subscription<BlockNews> blocks = alice.acceptBlocks(CHANNEL)) {
+    try (Subscription<ChainNews> blocks = alice.acceptChain(CHANNEL)) {
       gate.complete(null);
 
-      assertThat(blocks.poll(TIMEOUT)).contains(new BlockNews.GivenUp(CHANNEL, 0, 5));
+      assertThat(blocks.poll(TIMEOUT)).contains(new ChainNews.GivenUp(0, 5));
     }
   }
 

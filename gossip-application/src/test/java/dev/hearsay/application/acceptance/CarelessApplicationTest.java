@@ -10,7 +10,6 @@ import static dev.hearsay.application.acceptance.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.ChannelMessage;
-import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
@@ -52,12 +51,7 @@ class CarelessApplicationTest {
 
   /** The types whose methods are called. A new method is found by reflection. */
   private static final List<Class<?>> API =
-      List.of(
-          GossipService.class,
-          Subscription.class,
-          IncomingMessage.class,
-          BlockDelivery.class,
-          GossipMetrics.class);
+      List.of(GossipService.class, Subscription.class, IncomingMessage.class, GossipMetrics.class);
 
   /** These stages wait for a peer for as long as the caller asks, or for the node to stop. */
   private static final Set<String> UNBOUNDED = Set.of("sendByCriteria", "termination");
@@ -133,21 +127,12 @@ class CarelessApplicationTest {
     done(bob.joinChan(CarelessArguments.playground(0)));
     awaitUntil(() -> bob.peersOfChannel(CarelessArguments.PLAYGROUND).size() == 1);
     try (var direct =
-            alice.acceptPassThrough(
-                MessageFilter.<IncomingMessage>everything()
-                    .saying(Content.PrivateDataMessage.class));
-        var news = alice.acceptBlocks(CHANNEL)) {
+        alice.acceptPassThrough(
+            MessageFilter.<IncomingMessage>everything().saying(Content.PrivateDataMessage.class))) {
       done(bob.send(ofChannel(PRIVATE_DATA), addressOf(alice)));
-      done(bob.gossip(nodes.block(1)));
-      targets.add(direct.poll(TIMEOUT).orElseThrow());
-      targets.add(next(BlockDelivery.class, news));
-    }
-  }
 
-  private static Object next(Class<?> type, Subscription<?> subscription)
-      throws InterruptedException {
-    Object next = subscription.poll(TIMEOUT).orElseThrow();
-    return type.isInstance(next) ? next : next(type, subscription);
+      targets.add(direct.poll(TIMEOUT).orElseThrow());
+    }
   }
 
   /** Sends messages that reach the careless subscriptions and ledgers. */

@@ -82,11 +82,11 @@ class ServiceBackpressureTest {
   }
 
   @Test
-  void consumerThatThrowsBeforeItIsDoneDoesNotStallTheChannel() throws InterruptedException {
+  void consumerThatThrowsDoesNotStallTheChannel() throws InterruptedException {
     RunningNode alice = nodes.start("alice");
     RunningNode bob = nodes.start("bob", SMALL_BUFFERS);
     nodes.joinChannel();
-    bob.acceptBlocks(CHANNEL)
+    bob.accept(MessageFilter.blocksOf(CHANNEL))
         .consume(news -> {
           throw new IllegalStateException("a bug in the consumer");
         });

@@ -227,7 +227,7 @@ class ServiceChannelsTest {
     assertThat(alice.peersOfChannel(CHANNEL)).isEmpty();
     assertThat(alice.accept(MessageFilter.everything())).isEmpty();
     assertThat(alice.acceptPassThrough(MessageFilter.everything())).isEmpty();
-    assertThat(alice.acceptBlocks(CHANNEL).hasEnded()).isTrue();
+    assertThat(alice.acceptChain(CHANNEL).hasEnded()).isTrue();
   }
 
   private ChannelPeer bobSeenByAlice() {

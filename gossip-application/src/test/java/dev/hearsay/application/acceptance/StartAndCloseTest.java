@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.service.BlockNews;
+import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.RunningNode;
@@ -137,7 +137,7 @@ class StartAndCloseTest {
                       }
                     }))
             .start();
-    Subscription<BlockNews> blocks = alice.acceptBlocks(CHANNEL);
+    Subscription<ChainNews> blocks = alice.acceptChain(CHANNEL);
 
     assertThatThrownBy(alice::close).hasRootCauseMessage("planted");
 

@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
+import java.util.Optional;
 
 /** Encodes a message as its text, a secret as its endpoint, and decodes no message. */
 final class TextCodec implements MessageCodec {
@@ -42,5 +43,15 @@ final class TextCodec implements MessageCodec {
   @Override
   public Bytes encodeEnvelope(Envelope envelope) {
     return envelope.payload();
+  }
+
+  @Override
+  public long lastConfigurationOf(Bytes block) {
+    return 0;
+  }
+
+  @Override
+  public Optional<Long> configSequenceOf(Bytes block) {
+    return Optional.empty();
   }
 }

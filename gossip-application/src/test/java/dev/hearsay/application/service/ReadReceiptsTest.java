@@ -57,7 +57,6 @@ class ReadReceiptsTest {
   private ReadReceipts tally(Load bound) {
     return new ReadReceipts(
         ServiceSettings.defaults().withUnread(bound),
-        (blocks, others) -> reports.add(new Report(blocks, others)),
-        () -> {});
+        (blocks, others) -> reports.add(new Report(blocks, others)));
   }
 }

@@ -3,7 +3,9 @@ package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.domain.pull.PullSettings;
+import dev.hearsay.domain.time.Timeouts;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -112,7 +114,8 @@ public record BlockSettings(
 
   /**
    * Returns a modified copy of these settings, for example {@code with(values ->
-   * values.rememberedNumbers = 1_000)}.
+   * values.rememberedNumbers = 1_000)}. Unless it is set, the time to live of stored blocks grows
+   * to 100 times a longer pull interval.
    */
   public BlockSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
@@ -122,19 +125,21 @@ public record BlockSettings(
     values.checks = checks;
     values.rememberedNumbers = rememberedNumbers;
     change.accept(values);
+    Duration ttl =
+        Timeouts.follow(
+            store.ttl(),
+            values.store.ttl(),
+            List.of(new Builder().store.ttl(), storeFor(pull).ttl()),
+            storeFor(values.pull).ttl());
+    if (!values.pull.pullInterval().equals(pull.pullInterval())) {
+      values.store = new Store(values.store.maxBytes(), ttl, values.store.maxBlockCount());
+    }
     return values.build();
   }
 
-  /**
-   * Returns the default settings combined with the given pull settings. Blocks are stored for 100
-   * pull intervals.
-   */
-  public static BlockSettings withPull(PullSettings pull) {
-    return defaults()
-        .with(values -> {
-          values.pull = pull;
-          values.store = storeFor(pull);
-        });
+  /** Returns a copy with the given pull settings. */
+  public BlockSettings withPull(PullSettings other) {
+    return with(values -> values.pull = other);
   }
 
   /** Returns a copy of these settings with every duration divided by {@code factor}. */

@@ -3,7 +3,9 @@ package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.limit.Require;
+import dev.hearsay.domain.time.Timeouts;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -37,6 +39,8 @@ public record ChannelSettings(
     AnnouncementSettings announcement,
     BlockSettings blocks,
     ChannelLimits limits) {
+
+  private static final int INTERVALS_REMEMBERED = 100;
 
   /**
    * Validates the settings, individually and against each other.
@@ -93,6 +97,16 @@ public record ChannelSettings(
     values.blocks = blocks;
     values.limits = limits;
     change.accept(values);
+    if (!values.publishStateInfoInterval.equals(publishStateInfoInterval)) {
+      values.unknownChannelMemory =
+          Timeouts.follow(
+              unknownChannelMemory,
+              values.unknownChannelMemory,
+              List.of(
+                  new Builder().unknownChannelMemory,
+                  publishStateInfoInterval.multipliedBy(INTERVALS_REMEMBERED)),
+              values.publishStateInfoInterval.multipliedBy(INTERVALS_REMEMBERED));
+    }
     return values.build();
   }
 

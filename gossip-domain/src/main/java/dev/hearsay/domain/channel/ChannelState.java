@@ -302,9 +302,14 @@ public final class ChannelState implements ChannelAudience.Lookup {
     blocksOf(channel).ifPresent(blocks -> blocks.setAdmission(allowed, now));
   }
 
-  /** Sets whether a channel's full subscriber must call {@code done()}, and never has. */
-  public void awaitDone(ChannelId channel, boolean isAwaiting) {
-    blocksOf(channel).ifPresent(blocks -> blocks.awaitDone(isAwaiting));
+  /**
+   * Sets the lowest block number that other organizations do not get, even if it is in the ledger.
+   *
+   * @return false if this node has not joined the channel or has left it
+   */
+  public boolean shareBelow(ChannelId channel, long number) {
+    blocksOf(channel).ifPresent(blocks -> blocks.shareBelow(number));
+    return isJoined(channel);
   }
 
   /**

@@ -2,7 +2,9 @@
 package dev.hearsay.domain.discovery;
 
 import dev.hearsay.domain.limit.Require;
+import dev.hearsay.domain.time.Timeouts;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -37,6 +39,7 @@ public record DiscoverySettings(
     DiscoveryLimits limits) {
 
   private static final int HEARTBEAT_BATCHES_PER_INTERVAL = 20;
+  private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
   /**
    * Validates the settings and checks that they are consistent with each other.
@@ -75,7 +78,8 @@ public record DiscoverySettings(
 
   /**
    * Returns a modified copy of these settings. For example: {@code with(values ->
-   * values.pullPeerNum = 5)}.
+   * values.pullPeerNum = 5)}. Unless they are set, the expiration timeout and the reconnect
+   * interval grow to five times a longer {@code aliveTimeInterval}.
    */
   public DiscoverySettings with(Consumer<Builder> change) {
     Builder values = new Builder();
@@ -90,6 +94,21 @@ public record DiscoverySettings(
     values.responseTimeout = responseTimeout;
     values.limits = limits;
     change.accept(values);
+    Builder defaults = new Builder();
+    if (!values.aliveTimeInterval.equals(aliveTimeInterval)) {
+      values.aliveExpirationTimeout =
+          Timeouts.follow(
+              aliveExpirationTimeout,
+              values.aliveExpirationTimeout,
+              List.of(defaults.aliveExpirationTimeout, timeoutFor(aliveTimeInterval)),
+              timeoutFor(values.aliveTimeInterval));
+      values.reconnectInterval =
+          Timeouts.follow(
+              reconnectInterval,
+              values.reconnectInterval,
+              List.of(defaults.reconnectInterval, aliveExpirationTimeout),
+              values.aliveExpirationTimeout);
+    }
     return values.build();
   }
 
@@ -110,6 +129,10 @@ public record DiscoverySettings(
   /** Returns a copy of these settings with the given limits. */
   public DiscoverySettings withLimits(DiscoveryLimits others) {
     return with(settings -> settings.limits = others);
+  }
+
+  private static Duration timeoutFor(Duration aliveTimeInterval) {
+    return aliveTimeInterval.multipliedBy(HEARTBEATS_PER_TIMEOUT);
   }
 
   /** Returns the interval between checks for members whose heartbeats have timed out. */

@@ -35,12 +35,13 @@ public record CertStoreSettings(
    * The size limits are 160 KiB per message and 64 MiB in total.
    */
   public static CertStoreSettings defaults() {
-    return withPull(PullSettings.defaults());
+    return new CertStoreSettings(
+        PullSettings.defaults(), 10_000, PeerIdentity.MAX_MESSAGE_BYTES, 64L * 1024 * 1024);
   }
 
-  /** Returns the default limits combined with the given pull settings. */
-  public static CertStoreSettings withPull(PullSettings pull) {
-    return new CertStoreSettings(pull, 10_000, PeerIdentity.MAX_MESSAGE_BYTES, 64L * 1024 * 1024);
+  /** Returns a copy with the given pull settings. */
+  public CertStoreSettings withPull(PullSettings other) {
+    return new CertStoreSettings(other, maxItems, maxItemBytes, maxTotalBytes);
   }
 
   /** Returns a copy of these settings in which every duration is divided by {@code factor}. */

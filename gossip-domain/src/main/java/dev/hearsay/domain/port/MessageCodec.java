@@ -7,6 +7,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
+import java.util.Optional;
 
 /**
  * An encoder and decoder for messages. Implementations are thread-safe and stateless.
@@ -41,4 +42,17 @@ public interface MessageCodec {
 
   /** Encodes an envelope, for transports that carry plain bytes. */
   Bytes encodeEnvelope(Envelope envelope);
+
+  /**
+   * Returns the unsigned number of the latest configuration block that a block names. For a
+   * configuration block, that is its own number. Returns 0 if the block has another format than
+   * this codec's, and never throws.
+   */
+  long lastConfigurationOf(Bytes block);
+
+  /**
+   * Returns the unsigned sequence number of the configuration in a block, or empty if this codec
+   * cannot read one. Never throws.
+   */
+  Optional<Long> configSequenceOf(Bytes block);
 }

@@ -13,7 +13,8 @@
  *       dev.hearsay.domain.port.SecurityAdvisor} and {@link
  *       dev.hearsay.domain.port.ChannelConfigurations}.
  *   <li>Wire format: {@link dev.hearsay.domain.port.MessageCodec}.
- *   <li>Reading stored blocks: {@link dev.hearsay.domain.port.BlockReader}.
+ *   <li>Storing blocks: {@link dev.hearsay.domain.port.ChannelStore}, which is a {@link
+ *       dev.hearsay.domain.port.BlockReader}.
  *   <li>Timers, slow work and random numbers: {@link dev.hearsay.domain.port.Scheduler}, {@link
  *       dev.hearsay.domain.port.Offload} and {@link dev.hearsay.domain.port.Randomness}.
  *   <li>Events: {@link dev.hearsay.domain.port.GossipMetrics}.

@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Numbers the messages and secrets that it encodes, and decodes these numbers. Equal messages get
@@ -87,5 +88,15 @@ public final class FakeCodec implements MessageCodec {
     Bytes bytes = encoded.computeIfAbsent(value, v -> Bytes.utf8("payload " + encoded.size()));
     values.put(bytes, value);
     return bytes;
+  }
+
+  @Override
+  public long lastConfigurationOf(Bytes block) {
+    return 0;
+  }
+
+  @Override
+  public Optional<Long> configSequenceOf(Bytes block) {
+    return Optional.empty();
   }
 }

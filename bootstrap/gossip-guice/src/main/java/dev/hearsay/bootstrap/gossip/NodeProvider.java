@@ -23,6 +23,7 @@ final class NodeProvider implements Provider<GossipService> {
   /** Everything that a node is made of. */
   record Parts(
       NodePorts ports,
+      @ForNode NodePorts adapters,
       SelfDescription self,
       NodeSettings settings,
       NodeRuntime runtime,
@@ -65,7 +66,7 @@ final class NodeProvider implements Provider<GossipService> {
   }
 
   private RunningNode start(Parts from) {
-    check.report(from.ports(), from.loop());
+    check.report(from.adapters(), from.loop());
     from.beforeStart().forEach(Runnable::run);
     return RunningNode.launch(
         from.settings(), from.self(), from.ports(), from.runtime(), GossipNode::new, from.loop());

@@ -12,7 +12,7 @@ import com.google.inject.spi.HasDependencies;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.Offload;
@@ -47,7 +47,7 @@ public final class WiringCheck {
           entry(Scheduler.class, "bind LoopPorts.SchedulerFactory"),
           entry(Offload.class, "bind LoopPorts.OffloadFactory"),
           entry(DisseminationStrategy.class, "bind StrategyProvider"),
-          entry(BlockReader.class, "pass it to GossipService.serveBlocks"),
+          entry(ChannelStore.class, "pass it to GossipService.follow"),
           entry(Ledger.class, "bind LedgerStore in a full node"));
 
   private final Injector injector;

@@ -393,9 +393,9 @@ public final class ChannelBlocks {
     }
   }
 
-  /** See {@link BlockGate#awaitDone}. */
-  public void awaitDone(boolean isAwaiting) {
-    gate.awaitDone(isAwaiting);
+  /** See {@link DeliveredBlocks#shareBelow}. */
+  public void shareBelow(long number) {
+    delivered.shareBelow(number);
   }
 
   // ---- missing blocks

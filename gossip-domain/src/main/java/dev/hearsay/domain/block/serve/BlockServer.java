@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.serve;
 
-import static dev.hearsay.domain.id.BlockNumbers.isBelow;
-
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.transfer.StateTransfer;
@@ -32,7 +30,7 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
     BlockEncoding encoding = context.extension().encodingForRange(nonce);
     List<Long> numbers =
         StateTransfer.numbersOf(range).stream()
-            .filter(number -> isFromOwnOrg || isBelow(number, context.delivered().ledgerHeight()))
+            .filter(number -> isFromOwnOrg || context.delivered().isShared(number))
             .toList();
     answer(from, new RangeReader.Format(nonce, /* isPull= */ false, encoding), numbers, now);
   }

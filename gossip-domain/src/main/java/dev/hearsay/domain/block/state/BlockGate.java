@@ -25,7 +25,6 @@ public final class BlockGate {
   private final LookAhead lookAhead;
   private final UnverifiedSenders unverified;
   private BlockAdmission admission = BlockAdmission.ALL;
-  private boolean isAwaitingDone;
 
   public BlockGate(
       ChannelId channel,
@@ -49,11 +48,6 @@ public final class BlockGate {
     admission = allowed;
     lookAhead.restrictToOneBlock(allowed == BlockAdmission.NEXT);
     return wider;
-  }
-
-  /** Sets whether a full subscriber must call {@code done()}, and never has. */
-  public void awaitDone(boolean isAwaiting) {
-    isAwaitingDone = isAwaiting;
   }
 
   /**
@@ -88,10 +82,7 @@ public final class BlockGate {
     return switch (reason) {
       case OVERSIZED_MESSAGE -> oversized.explain(from, number);
       case SUBSCRIBER_FULL ->
-          "block "
-              + Long.toUnsignedString(number)
-              + ": "
-              + describeBacklog(channel, isAwaitingDone);
+          "block " + Long.toUnsignedString(number) + ": " + describeBacklog(channel);
       case WAITING_FOR_BLOCK -> describeGap(channel, delivered.height());
       default -> Long.toUnsignedString(number);
     };
@@ -101,12 +92,10 @@ public final class BlockGate {
    * Describes a full subscriber for the log.
    *
    * @param channel the subscriber's channel, or none if it reads the blocks of all channels
-   * @param isAwaitingDone whether the subscriber must call {@code done()}, and never has
    */
-  public static String describeBacklog(ChannelId channel, boolean isAwaitingDone) {
+  public static String describeBacklog(ChannelId channel) {
     return (channel.isNone() ? "a subscriber to all channels" : "channel " + channel)
-        + " has too many unread blocks"
-        + (isAwaitingDone ? "; call done() on each BlockDelivery" : "");
+        + " has too many unread blocks";
   }
 
   /** Describes for the log the missing block behind which the subscribers have run out of room. */

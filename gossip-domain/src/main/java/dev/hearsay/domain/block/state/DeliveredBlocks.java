@@ -49,6 +49,7 @@ public final class DeliveredBlocks {
   private long height;
   private long proven;
   private long ledgerHeight;
+  private long sharedBelow = HIGHEST;
   private long requiredFrom = HIGHEST;
 
   public DeliveredBlocks(int maxRuns) {
@@ -75,9 +76,14 @@ public final class DeliveredBlocks {
     return floor;
   }
 
-  /** Returns the height that the ledger or the application has reported last. */
-  public long ledgerHeight() {
-    return ledgerHeight;
+  /** Sets the lowest number that other organizations do not get, even if it is in the ledger. */
+  public void shareBelow(long number) {
+    sharedBelow = number;
+  }
+
+  /** Returns whether another organization may get a block, which must be in the ledger. */
+  public boolean isShared(long number) {
+    return isBelow(number, lower(ledgerHeight, sharedBelow));
   }
 
   /** Returns the height below which every block was delivered, is in the ledger, or was skipped. */

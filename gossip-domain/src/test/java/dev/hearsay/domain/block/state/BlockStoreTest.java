@@ -22,7 +22,8 @@ final class BlockStoreTest {
 
   private static final PullLimits LIMITS = PullLimits.defaults().with(it -> it.maxDigests = 4);
   private static final BlockSettings SETTINGS =
-      BlockSettings.withPull(BlockSettings.defaults().pull().with(it -> it.limits = LIMITS));
+      BlockSettings.defaults()
+          .withPull(BlockSettings.defaults().pull().with(it -> it.limits = LIMITS));
 
   private final BlockFixture fixture = new BlockFixture();
   private final MemoryBudget budget = new MemoryBudget(Long.MAX_VALUE);

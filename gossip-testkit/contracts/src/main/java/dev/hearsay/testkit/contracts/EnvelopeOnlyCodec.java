@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The part of a codec that a transport uses. An envelope is encoded as its payload and signature,
@@ -80,5 +81,15 @@ public final class EnvelopeOnlyCodec implements MessageCodec {
 
   private static UnsupportedOperationException notForTransports() {
     return new UnsupportedOperationException("a transport must not look inside an envelope");
+  }
+
+  @Override
+  public long lastConfigurationOf(Bytes block) {
+    return 0;
+  }
+
+  @Override
+  public Optional<Long> configSequenceOf(Bytes block) {
+    return Optional.empty();
   }
 }

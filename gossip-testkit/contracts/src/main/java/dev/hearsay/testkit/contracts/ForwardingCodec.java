@@ -8,6 +8,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
+import java.util.Optional;
 
 /**
  * A codec that forwards every call to another codec. Tests override the methods they want to
@@ -50,5 +51,15 @@ public class ForwardingCodec implements MessageCodec {
   @Override
   public Bytes encodeEnvelope(Envelope envelope) {
     return codec.encodeEnvelope(envelope);
+  }
+
+  @Override
+  public long lastConfigurationOf(Bytes block) {
+    return codec.lastConfigurationOf(block);
+  }
+
+  @Override
+  public Optional<Long> configSequenceOf(Bytes block) {
+    return codec.configSequenceOf(block);
   }
 }

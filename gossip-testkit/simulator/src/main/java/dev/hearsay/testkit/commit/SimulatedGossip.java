@@ -2,10 +2,10 @@
 
 package dev.hearsay.testkit.commit;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;

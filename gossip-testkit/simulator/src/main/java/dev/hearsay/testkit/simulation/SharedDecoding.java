@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -102,5 +103,15 @@ final class SharedDecoding implements MessageCodec {
   @Override
   public Bytes encodeEnvelope(Envelope envelope) {
     return codec.encodeEnvelope(envelope);
+  }
+
+  @Override
+  public long lastConfigurationOf(Bytes block) {
+    return codec.lastConfigurationOf(block);
+  }
+
+  @Override
+  public Optional<Long> configSequenceOf(Bytes block) {
+    return codec.configSequenceOf(block);
   }
 }

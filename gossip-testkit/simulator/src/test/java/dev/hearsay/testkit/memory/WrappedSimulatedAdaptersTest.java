@@ -3,9 +3,11 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCodec;
@@ -20,6 +22,7 @@ import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.commit.SimulatedDiskTest;
+import dev.hearsay.testkit.contracts.ChannelStoreContract;
 import dev.hearsay.testkit.contracts.MessageCodecContract;
 import dev.hearsay.testkit.contracts.RandomnessContract;
 import dev.hearsay.testkit.contracts.TransientStoreContract;
@@ -83,6 +86,16 @@ class WrappedSimulatedAdaptersTest {
     @Override
     protected BlockReader ledger(Map<Long, Bytes> blocks) {
       return AbstractOnly.wrap(BlockReader.class, super.ledger(blocks));
+    }
+  }
+
+  @Nested
+  class OfChannelStore extends ChannelStoreContract {
+    private final ChannelStore store = new InMemoryChannelStore();
+
+    @Override
+    protected ChannelStore open() {
+      return AbstractOnly.wrap(ChannelStore.class, store);
     }
   }
 

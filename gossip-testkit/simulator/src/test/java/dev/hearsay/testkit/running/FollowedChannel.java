@@ -5,6 +5,7 @@ import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
 import static dev.hearsay.application.acceptance.RunningNodes.config;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.delivery.ChannelCandidate;
 import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.eventloop.EventLoop;
@@ -13,7 +14,6 @@ import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.domain.block.RequiredBlocks;

@@ -11,7 +11,7 @@ import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.application.recording.Replay;
 import dev.hearsay.application.recording.ReplayReport;
-import dev.hearsay.application.service.BlockNews;
+import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.event.GossipEvent;
@@ -32,7 +32,7 @@ final class RecordedNodes {
       RunningNode first = nodes.start("first", ServiceSettings.defaults(), publisher);
       RunningNode second = nodes.start("second", ServiceSettings.defaults(), reader);
       nodes.joinChannel();
-      Subscription<BlockNews> subscription = second.acceptBlocks(CHANNEL);
+      Subscription<ChainNews> subscription = second.acceptChain(CHANNEL);
       for (int number = 1; number <= BLOCKS; number++) {
         done(first.gossip(nodes.block(number, BLOCK_BYTES)));
       }

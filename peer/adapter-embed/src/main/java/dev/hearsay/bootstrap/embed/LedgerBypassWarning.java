@@ -5,8 +5,9 @@ import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.application.service.BlockNews;
-import dev.hearsay.application.service.ChainNews;
+import dev.hearsay.application.service.BlockConsumer;
+import dev.hearsay.application.service.ChannelLog;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
@@ -25,7 +26,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +79,6 @@ final class LedgerBypassWarning implements GossipService {
   }
 
   @Override
-  public CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel) {
-    CompletionStage<Void> result = service.updateLedgerHeight(height, lastHash, channel);
-    warn(channel, "updateLedgerHeight");
-    return result;
-  }
-
-  @Override
   public CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
     CompletionStage<Void> result = service.gossipBlock(channel, number, block);
     warn(channel, "gossipBlock");
@@ -104,6 +98,17 @@ final class LedgerBypassWarning implements GossipService {
   }
 
   // ---- The rest of GossipService
+
+  @Override
+  public ChannelLog follow(ChannelConfig config, ChannelStore store, BlockConsumer consumer) {
+    return service.follow(config, store, consumer);
+  }
+
+  @Override
+  public ChannelLog follow(
+      ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {
+    return service.follow(config, store, consumer, gaps);
+  }
 
   @Override
   public NetworkMember selfMembershipInfo() {
@@ -200,26 +205,6 @@ final class LedgerBypassWarning implements GossipService {
   @Override
   public CompletionStage<Void> listInServiceDiscovery(boolean listed) {
     return service.listInServiceDiscovery(listed);
-  }
-
-  @Override
-  public Subscription<BlockNews> acceptBlocks(ChannelId channel) {
-    return service.acceptBlocks(channel);
-  }
-
-  @Override
-  public Subscription<? extends ChainNews> acceptChain(ChannelId channel) {
-    return service.acceptChain(channel);
-  }
-
-  @Override
-  public void serveBlocks(ChannelId channel, BlockReader ledger) {
-    service.serveBlocks(channel, ledger);
-  }
-
-  @Override
-  public void requireEveryBlock(ChannelId channel, boolean required) {
-    service.requireEveryBlock(channel, required);
   }
 
   @Override

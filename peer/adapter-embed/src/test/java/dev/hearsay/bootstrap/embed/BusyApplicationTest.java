@@ -3,8 +3,9 @@ package dev.hearsay.bootstrap.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.service.BlockDelivery;
+import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
 import java.nio.file.Path;
@@ -53,8 +54,8 @@ class BusyApplicationTest {
                     block -> consumed.add(block.number()))
                 .start()) {
       node.service()
-          .acceptChain(ChannelId.of("mychannel"))
-          .consume(news -> consumed.add(((BlockDelivery) news).number()));
+          .accept(MessageFilter.blocksOf(ChannelId.of("mychannel")))
+          .consume(message -> consumed.add(((DataMessage) message.content()).payload().number()));
       source.publish(network.orderer().next("data").serialized());
       String numbers = consumed.take() + " and " + consumed.take();
       node.service().close();

@@ -7,8 +7,8 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
@@ -144,8 +144,8 @@ final class ClosableNode implements AutoCloseable {
     this.embedded = isEmbedded ? embed(network, settings, ports) : null;
     this.service = embedded == null ? startService(settings, ports) : embedded.service();
     this.name = service.selfMembershipInfo().pkiId().toString();
-    service.acceptChain(CHANNEL).consume(news -> consume(news, laggard));
-    this.idleSubscription = service.acceptChain(ChannelId.of("idle"));
+    service.accept(MessageFilter.blocksOf(CHANNEL)).consume(news -> consume(laggard));
+    this.idleSubscription = service.accept(MessageFilter.blocksOf(ChannelId.of("idle")));
     idleSubscription.consume(news -> {});
     until(() -> !peer.service().peersOfChannel(CHANNEL).isEmpty());
   }
@@ -168,7 +168,7 @@ final class ClosableNode implements AutoCloseable {
         .settings(settings)
         .endpoint(NODE.text())
         .bootstrap(PEER.text())
-        .channel(network.genesis(), block -> consume(block, consumer))
+        .channel(network.genesis(), block -> consume(consumer))
         .start();
   }
 
@@ -176,7 +176,7 @@ final class ClosableNode implements AutoCloseable {
     SelfDescription self = new SelfDescription(NODE, NODE, Bytes.EMPTY, ports.crypto().self());
     GossipService node =
         RunningNode.start(settings, self, ports, closer.register(new NodeRuntime()));
-    node.acceptChain(CHANNEL).consume(news -> consume(news, consumer));
+    node.accept(MessageFilter.blocksOf(CHANNEL)).consume(news -> consume(consumer));
     node.joinChan(config).toCompletableFuture().join();
     var ignored = node.connect(new Seed.Bootstrap(PEER));
     return node;
@@ -190,18 +190,13 @@ final class ClosableNode implements AutoCloseable {
     runOnce(inListener);
   }
 
-  private void consume(Object news, Gate gate) {
+  private void consume(Gate gate) {
     calls.incrementAndGet();
-    if (news instanceof BlockDelivery || news instanceof LedgerBlock) {
-      if (gate.equals(consumer)) {
-        consumed.incrementAndGet();
-        runOnce(inConsumer);
-      }
-      gate.pass();
+    if (gate.equals(consumer)) {
+      consumed.incrementAndGet();
+      runOnce(inConsumer);
     }
-    if (news instanceof BlockDelivery block) {
-      block.done();
-    }
+    gate.pass();
   }
 
   private static void runOnce(AtomicReference<@Nullable Runnable> action) {

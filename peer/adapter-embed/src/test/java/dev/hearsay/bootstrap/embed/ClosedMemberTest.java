@@ -33,7 +33,7 @@ class ClosedMemberTest {
             });
     return NodeSettings.defaults()
         .with(discovery)
-        .with(TrustSettings.withPull(CertStoreSettings.withPull(pull)));
+        .with(TrustSettings.defaults().withPull(CertStoreSettings.defaults().withPull(pull)));
   }
 
   @Test

@@ -66,9 +66,7 @@ class LedgerBypassWarningTest {
     return Stream.of(
         Named.of("gossip", service -> service.gossip(message)),
         Named.of("gossipBlock", service -> service.gossipBlock(CHANNEL, 1, block)),
-        Named.of("height", service -> service.updateLedgerHeight(2, CHANNEL)),
-        Named.of(
-            "height and hash", service -> service.updateLedgerHeight(2, Bytes.EMPTY, CHANNEL)));
+        Named.of("height", service -> service.updateLedgerHeight(2, CHANNEL)));
   }
 
   @ParameterizedTest

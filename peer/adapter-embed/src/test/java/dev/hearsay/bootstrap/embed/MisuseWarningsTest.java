@@ -10,7 +10,6 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
-import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
@@ -26,8 +25,8 @@ import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call that cannot have the effect that its caller expects says why. */
@@ -51,17 +49,8 @@ final class MisuseWarningsTest {
 
   /** The ways to subscribe to blocks. */
   enum Reader {
-    BLOCKS,
-    CHAIN,
     MESSAGES,
     LEDGER
-  }
-
-  /** What a consumer that falls behind does with its first block. */
-  enum Habit {
-    FORGETS_DONE,
-    THROWS_ONCE,
-    CALLS_DONE_ONCE
   }
 
   private static SampleChannel network;
@@ -114,7 +103,7 @@ final class MisuseWarningsTest {
 
   @ParameterizedTest
   @EnumSource
-  void fullSubscriberNamesItsChannelAndDoneIfItNeedsThatCall(Reader reader) {
+  void fullSubscriberNamesItsChannel(Reader reader) {
     GossipService publisher = join(network.first(), "publisher");
     NodeBuilder builder =
         EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("publisher:7051");
@@ -125,8 +114,6 @@ final class MisuseWarningsTest {
     GossipService node = join(builder, "node");
     closer.<AutoCloseable>register(
         switch (reader) {
-          case BLOCKS -> node.acceptBlocks(CHANNEL);
-          case CHAIN -> node.acceptChain(CHANNEL);
           case MESSAGES -> node.accept(MessageFilter.blocksOf(CHANNEL));
           case LEDGER -> () -> hanging.complete(null);
         });
@@ -143,17 +130,14 @@ final class MisuseWarningsTest {
 
     String warning = warnings("subscriber full").getFirst();
     assertThat(warning).contains("channel mychannel").doesNotContain("rejected data from");
-    assertThat(warning.contains("done()"))
-        .isEqualTo(reader == Reader.BLOCKS || reader == Reader.CHAIN);
   }
 
   /** No block is rejected here, because the full node simply stops fetching. */
-  @ParameterizedTest
-  @CsvSource({"FORGETS_DONE, true", "THROWS_ONCE, true", "CALLS_DONE_ONCE, false"})
-  void stalledCatchUpWarnsAndAdvisesDoneOnlyIfItWasNeverCalled(Habit habit, boolean isAdvised) {
+  @Test
+  void stalledCatchUpWarns() {
     GossipService holder = join(network.first(), "holder");
     List<Bytes> blocks = Stream.generate(this::next).limit(200).toList();
-    holder.serveBlocks(CHANNEL, number -> Optional.of(blocks.get((int) number - 1)));
+    IntStream.range(0, blocks.size()).forEach(i -> gossip(holder, i + 1, blocks.get(i)));
     ServiceSettings limits =
         SETTINGS
             .service()
@@ -164,23 +148,13 @@ final class MisuseWarningsTest {
             EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("holder:7051"),
             "node",
             SETTINGS.with(limits));
-    node.acceptBlocks(CHANNEL)
-        .consume(news -> {
-          if (news instanceof BlockDelivery block && block.number() == 1) {
-            switch (habit) {
-              case FORGETS_DONE -> {}
-              case THROWS_ONCE -> throw new IllegalStateException("the database is down");
-              case CALLS_DONE_ONCE -> block.done();
-            }
-          }
-        });
+    closer.register(node.accept(MessageFilter.blocksOf(CHANNEL)));
 
     holder.updateLedgerHeight(blocks.size() + 1, CHANNEL);
 
     await().atMost(TIMEOUT).until(() -> !warnings("with subscription").isEmpty());
     String warning = warnings("with subscription").getFirst();
     assertThat(warning).contains("subscriber full", "channel mychannel");
-    assertThat(warning.contains("done()")).isEqualTo(isAdvised);
   }
 
   private GossipService join(NodeBuilder builder, String name) {

@@ -5,11 +5,11 @@ package dev.hearsay.application.history;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.delivery.FetchedBlockVerifier;
 import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.block.BlockRange;

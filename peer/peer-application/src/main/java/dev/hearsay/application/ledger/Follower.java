@@ -4,9 +4,10 @@ package dev.hearsay.application.ledger;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.base.ReorderBuffer;
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;

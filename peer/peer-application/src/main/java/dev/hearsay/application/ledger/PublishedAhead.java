@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.domain.id.Bytes;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,12 @@
 
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.application.service.BlockDelivery;
-import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.Feed;
@@ -129,7 +127,7 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
   @Override
   public void subscribe(Follower follower) {
     feed(
-        service.acceptForLedger(channel),
+        service.acceptChain(channel),
         follower.scope(),
         Runnable::run,
         event -> follower.receive(() -> apply(event, follower)),
@@ -138,10 +136,9 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
 
   private static void apply(ChainNews event, Follower follower) {
     switch (event) {
-      case BlockDelivery block ->
-          follower.add(new Item(block.number(), block.block(), block::done));
-      case BlockNews.GivenUp(var ignored, long from, long to) -> follower.giveUp(from, to);
-      case ChainNews.Withdrawn(var ignored, long from, long to) -> follower.withdraw(from, to);
+      case ChainNews.Delivered(Item block) -> follower.add(block);
+      case ChainNews.GivenUp(long from, long to) -> follower.giveUp(from, to);
+      case ChainNews.Withdrawn(long from, long to) -> follower.withdraw(from, to);
     }
   }
 

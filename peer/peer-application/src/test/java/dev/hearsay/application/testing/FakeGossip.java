@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.testing;
 
+import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.ledger.ReorderBuffer;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;

@@ -3,16 +3,23 @@ package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.Await;
-import dev.hearsay.application.service.BlockNews;
+import dev.hearsay.application.service.ChannelLog;
+import dev.hearsay.application.service.ForkedBlockException;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.SendCriteria;
+import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
@@ -23,8 +30,8 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
-import example.Replica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -45,9 +53,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.util.ExceptionUtils;
 
-/** The code in {@code docs/howto/use-the-service.md}, under the conditions of real use. */
+/** A followed channel under the conditions of real use. */
 @Timeout(300)
-class ReplicaFaultsTest {
+class ChannelLogTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final OrgId ORG = new OrgId("Org1MSP");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -71,25 +79,55 @@ class ReplicaFaultsTest {
     return chain;
   }
 
+  private ChannelLog follow(GossipService node, Consumer<Bytes> consumer) {
+    return node.follow(
+        config, new InMemoryChannelStore(), (number, block) -> consumer.accept(block));
+  }
+
+  private ChannelLog follow(GossipService node, ChannelStore store) {
+    return node.follow(config, store, (number, block) -> received.add(block));
+  }
+
+  private ChannelLog follow(GossipService node, GapPolicy gaps) {
+    return node.follow(
+        config, new InMemoryChannelStore(), (number, block) -> received.add(block), gaps);
+  }
+
+  /** Returns a store with the blocks of a chain from {@code first} on, which were all consumed. */
+  private static ChannelStore storeWith(List<Bytes> chain, int first) {
+    ChannelStore store = new InMemoryChannelStore();
+    for (int number = first; number <= chain.size(); number++) {
+      store.append(number, chain.get(number - 1));
+    }
+    store.savePosition(chain.size() + 1);
+    return store;
+  }
+
+  private static void assertWaits(ChannelLog log, String reason) {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(log.waiting().orElse("")).contains(reason));
+  }
+
   private void assertReceives(List<Bytes> chain) {
     await().atMost(TIMEOUT).until(() -> received.size() >= chain.size());
     assertThat(received).isEqualTo(chain);
   }
 
-  /** The node has room for only the latest blocks, so older ones must come from the replica. */
+  /** The node has room for only the latest blocks, so older ones must come from the store. */
   @ParameterizedTest
   @CsvSource({"100, Org1MSP", "100, Org2MSP", "400, Org1MSP"})
   void lateNodeGetsEveryBlockWhileMoreAreBeingPublished(int count, String org) throws Exception {
     List<Bytes> chain = chain(count, "entry");
     GossipService first = nodes.start("a", ORG);
     first.limitStoredBlocks(4_000);
-    Replica publisher = new Replica(first, config, block -> {});
+    ChannelLog publisher = follow(first, block -> {});
     for (int number = 1; number <= count - 10; number++) {
       publisher.publish(number, chain.get(number - 1));
     }
 
     GossipService late = nodes.start("late", new OrgId(org));
-    new Replica(late, config, received::add);
+    follow(late, received::add);
     connectToA(late);
     await().atMost(TIMEOUT).until(() -> !late.peersOfChannel(CHANNEL).isEmpty());
     for (int number = count - 9; number <= count; number++) {
@@ -100,42 +138,148 @@ class ReplicaFaultsTest {
     assertThat(KeylessAuthority.dataOf(received.getLast()).toUtf8()).isEqualTo("entry");
   }
 
-  /** A node that may skip blocks gives up when its only peer says that it does not have them. */
+  /** A log that may skip blocks gives up when its only peer says that it does not have them. */
   @Test
-  void replicaWaitsWhileTheOnlyHolderOfOlderBlocksIsUnreachable() throws Exception {
+  void logWaitsWhileTheOnlyHolderOfOlderBlocksIsUnreachable() {
     List<Bytes> chain = chain(3, "entry");
-    Replica holder = new Replica(nodes.start("a", ORG), config, block -> {});
-    holder.publish(1, chain.get(0));
-    holder.publish(2, chain.get(1));
+    nodes.start("a", ORG).follow(config, storeWith(chain.subList(0, 2), 1), (number, block) -> {});
     GossipService writer = nodes.start("writer", ORG);
     GossipService reader = nodes.start("reader", ORG);
     GossipService impatient = nodes.start("impatient", ORG);
-    Replica publisher = new Replica(writer, config, block -> {});
-    new Replica(reader, config, received::add);
-    List<BlockNews> news = new CopyOnWriteArrayList<>();
-    impatient.acceptBlocks(CHANNEL).consume(news::add);
-    impatient.joinChan(config);
-    impatient.updateLedgerHeight(1, CHANNEL);
+    ChannelLog publisher =
+        writer.follow(config, storeWith(chain.subList(0, 2), 2), (number, block) -> {});
+    ChannelLog log = follow(reader, received::add);
+    List<Object> seen = new CopyOnWriteArrayList<>();
+    impatient.follow(
+        config,
+        new InMemoryChannelStore(),
+        (number, block) -> seen.add(number),
+        GapPolicy.skip(seen::add));
     reader.connect(new Seed.Bootstrap(Endpoint.of("writer", 7051)));
-    await().atMost(TIMEOUT).until(() -> !writer.peersOfChannel(CHANNEL).isEmpty());
     publisher.publish(3, chain.get(2));
     impatient.connect(new Seed.Bootstrap(Endpoint.of("writer", 7051)));
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> news.stream().anyMatch(BlockNews.GivenUp.class::isInstance));
+    await().atMost(TIMEOUT).until(() -> seen.contains(3L));
+    assertWaits(log, "block 1");
 
     connectToA(reader);
 
     assertReceives(chain);
+    assertThat(seen).containsExactly(new BlockRange(1, 3), 3L);
+    await().atMost(TIMEOUT).until(() -> log.waiting().isEmpty());
   }
 
-  /** Returns a node that pushes to a replica, but has no replica itself. */
+  /** The peer has restarted, so it has no block in memory that it could offer. */
+  @ParameterizedTest
+  @CsvSource({"1, Org1MSP", "20, Org1MSP", "30, Org1MSP", "20, Org2MSP"})
+  void consumerGetsEveryBlockFromTheOneThatItHasNamed(int firstStored, String org) {
+    List<Bytes> chain = chain(50, "entry");
+    ChannelLog holder =
+        nodes
+            .start("a", ORG)
+            .follow(config, storeWith(chain.subList(0, 49), firstStored), (n, b) -> {});
+    GossipService late = nodes.start("late", new OrgId(org));
+    follow(late, GapPolicy.startAt(30));
+    connectToA(late);
+
+    holder.publish(50, chain.getLast());
+
+    assertReceives(chain.subList(29, 50));
+  }
+
+  @Test
+  void restartedReaderRefusesABlockOfAnotherChain() {
+    GossipService reader = nodes.start("reader", ORG);
+    ChannelLog log = follow(reader, storeWith(chain(1, "old"), 1));
+    publishAtA(chain(2, "new"));
+    connectToA(reader);
+
+    assertWaits(log, "block 2 that continues the store");
+
+    assertThat(received).isEmpty();
+    assertThat(log.height()).isEqualTo(2);
+  }
+
+  @Test
+  void blockThatWouldForkOrBreakTheLogIsNotStored() {
+    List<Bytes> chain = chain(3, "entry");
+    List<Bytes> fork = chain(2, "fork");
+    ChannelLog log = follow(nodes.start("a", ORG), storeWith(chain.subList(0, 1), 1));
+
+    assertThatThrownBy(() -> log.publish(1, fork.get(0))).isInstanceOf(ForkedBlockException.class);
+    assertThatThrownBy(() -> log.publish(2, fork.get(1))).isInstanceOf(ForkedBlockException.class);
+    assertThatThrownBy(() -> log.publish(3, chain.get(2)))
+        .hasMessageContaining("block 2 is missing");
+    assertThatIllegalArgumentException().isThrownBy(() -> log.publish(2, chain.get(2)));
+    assertThatIllegalArgumentException().isThrownBy(() -> log.publish(2, Bytes.utf8("garbage")));
+
+    assertThat(log.height()).isEqualTo(2);
+  }
+
+  @Test
+  void noPeerGetsABlockBeforeItIsDurable() {
+    List<Bytes> chain = chain(1, "entry");
+    UnreliableStore store = new UnreliableStore(new InMemoryChannelStore());
+    GossipService writer = nodes.start("a", ORG);
+    ChannelLog log = writer.follow(config, store, (number, block) -> {});
+    GossipService reader = nodes.start("reader", ORG);
+    follow(reader, received::add);
+    connectToA(reader);
+    await().atMost(TIMEOUT).until(() -> !writer.peersOfChannel(CHANNEL).isEmpty());
+    store.setFailing(true);
+
+    assertThatThrownBy(() -> log.publish(1, chain.getFirst())).hasMessageContaining("No space");
+    assertWaits(log, "cannot store block 1");
+    assertThat(writer.view().channel(CHANNEL).orElseThrow().provenHeight()).isEqualTo(1);
+
+    store.setFailing(false);
+    assertReceives(chain);
+  }
+
+  @Test
+  void blocksThatWereStoredButNotConsumedArePassedOnAfterARestart() {
+    List<Bytes> chain = chain(3, "entry");
+    ChannelStore store = storeWith(chain, 1);
+    store.savePosition(2);
+
+    follow(nodes.start("a", ORG), store);
+
+    assertReceives(chain.subList(1, 3));
+  }
+
+  @Test
+  void channelCanBeFollowedAgainOnlyAfterItsLogIsClosed() {
+    List<Bytes> chain = chain(2, "entry");
+    ChannelStore store = new InMemoryChannelStore();
+    GossipService node = nodes.start("a", ORG);
+    ChannelLog first = follow(node, store);
+    first.publish(1, chain.getFirst());
+    assertReceives(chain.subList(0, 1));
+    assertThatIllegalStateException().isThrownBy(() -> follow(node, store));
+
+    first.close();
+
+    assertThatIllegalStateException().isThrownBy(() -> first.publish(2, chain.getLast()));
+    follow(node, store).publish(2, chain.getLast());
+    assertReceives(chain);
+  }
+
+  @Test
+  void channelThatWasJoinedEarlierCannotBeFollowed() {
+    GossipService node = nodes.start("a", ORG);
+    node.joinChan(config);
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follow(node, received::add))
+        .withMessageContaining("instead of joinChan");
+  }
+
+  /** Returns a node that pushes to a log, but has no log itself. */
   private GossipService pusher() throws Exception {
     GossipService pusher = nodes.start("a", ORG);
     Await.result(pusher.joinChan(config), TIMEOUT);
     pusher.updateLedgerHeight(1, CHANNEL);
     GossipService reader = nodes.start("reader", ORG);
-    new Replica(reader, config, received::add);
+    follow(reader, received::add);
     connectToA(reader);
     await().atMost(TIMEOUT).until(() -> !pusher.peersOfChannel(CHANNEL).isEmpty());
     return pusher;
@@ -162,7 +306,7 @@ class ReplicaFaultsTest {
     Await.result(pusher.gossipBlock(CHANNEL, 2, chain(2, "fork").getLast()), TIMEOUT);
     pusher.close();
 
-    Replica publisher = new Replica(nodes.start("a", ORG), config, block -> {});
+    ChannelLog publisher = follow(nodes.start("a", ORG), block -> {});
     publisher.publish(1, chain.get(0));
     publisher.publish(2, chain.get(1));
 
@@ -173,20 +317,20 @@ class ReplicaFaultsTest {
   void publisherThatKnowsNoPeerYetLosesNothingIfItAwaitsACopyBeforeItCloses() throws Exception {
     List<Bytes> chain = chain(1, "entry");
     GossipService reader = nodes.start("reader", ORG);
-    new Replica(reader, config, received::add);
+    follow(reader, received::add);
 
     try (GossipService node = nodes.start("a", ORG)) {
-      Replica publisher = new Replica(node, config, block -> {});
+      ChannelLog publisher = follow(node, block -> {});
       publisher.publish(1, chain.getFirst());
       connectToA(reader);
-      publisher.awaitCopies(1);
-
-      assertThat(received).isEqualTo(chain);
+      publisher.awaitCopies(1, TIMEOUT);
     }
+
+    assertReceives(chain);
   }
 
-  private void publishAtA(List<Bytes> chain) throws Exception {
-    Replica publisher = new Replica(nodes.start("a", ORG), config, block -> {});
+  private void publishAtA(List<Bytes> chain) {
+    ChannelLog publisher = follow(nodes.start("a", ORG), block -> {});
     for (int number = 1; number <= chain.size(); number++) {
       publisher.publish(number, chain.get(number - 1));
     }
@@ -198,9 +342,8 @@ class ReplicaFaultsTest {
     publishAtA(chain);
     AtomicInteger attempts = new AtomicInteger();
     GossipService reader = nodes.start("reader", ORG);
-    new Replica(
+    follow(
         reader,
-        config,
         block -> {
           switch (attempts.incrementAndGet()) {
             case 1 -> ExceptionUtils.throwAsUncheckedException(new IOException("as from Kotlin"));
@@ -220,9 +363,8 @@ class ReplicaFaultsTest {
     publishAtA(chain);
     List<Long> failures = new CopyOnWriteArrayList<>();
     GossipService reader = nodes.start("reader", ORG);
-    new Replica(
+    follow(
         reader,
-        config,
         block -> {
           if (failures.size() < 5) {
             failures.add(System.nanoTime());
@@ -246,9 +388,8 @@ class ReplicaFaultsTest {
     publishAtA(chain);
     Set<Bytes> offered = ConcurrentHashMap.newKeySet();
     GossipService reader = nodes.start("reader", ORG);
-    new Replica(
+    follow(
         reader,
-        config,
         block -> {
           if (offered.add(block)) {
             throw new IllegalStateException("the transaction conflicts with another one");
@@ -261,7 +402,7 @@ class ReplicaFaultsTest {
     assertReceives(chain);
   }
 
-  /** The application waits until far more blocks have arrived than a subscription may hold. */
+  /** The application waits until the node has reported it for too many unread blocks. */
   @Test
   void applicationThatWaitsLongerThanASubscriberMayStillGetsEveryBlock() throws Exception {
     List<Bytes> chain = chain(300, "entry");
@@ -280,13 +421,13 @@ class ReplicaFaultsTest {
             ORG,
             impatient,
             event -> {
-              if (event instanceof GossipEvent.BlockDelivered block && block.number() == 150) {
+              if (event instanceof GossipEvent.Rejected rejected
+                  && rejected.source().startsWith("subscription")) {
                 farBehind.complete(null);
               }
             });
-    new Replica(
+    follow(
         reader,
-        config,
         block -> {
           farBehind.join();
           received.add(block);
@@ -304,43 +445,41 @@ class ReplicaFaultsTest {
   void restartedWriterContinuesAfterTheBlockThatItHasStored(boolean wasLastPublished)
       throws Exception {
     List<Bytes> chain = chain(3, "entry");
-    Bytes stored = chain.get(1);
+    ChannelStore store = new InMemoryChannelStore();
     GossipService reader = nodes.start("reader", ORG);
-    new Replica(reader, config, received::add);
+    follow(reader, received::add);
     try (GossipService node = nodes.start("a", ORG)) {
-      Replica writer = new Replica(node, config, block -> {});
+      ChannelLog writer = node.follow(config, store, (number, block) -> {});
       connectToA(reader);
       writer.publish(1, chain.getFirst());
-      if (wasLastPublished) {
-        writer.publish(2, stored);
+      writer.awaitCopies(1, TIMEOUT);
+      if (!wasLastPublished) {
+        nodes.network.separate("a", "reader");
       }
-      writer.awaitCopies(1);
+      writer.publish(2, chain.get(1));
     }
     nodes.network.separate("a", "reader");
     GossipService restarted = nodes.start("a", ORG);
-    Replica writer = new Replica(restarted, config, block -> {});
+    ChannelLog writer = restarted.follow(config, store, (number, block) -> {});
     GossipService empty = nodes.start("empty", ORG);
-    new Replica(empty, config, block -> {});
+    follow(empty, block -> {});
     connectToA(empty);
-    await().atMost(TIMEOUT).until(() -> !restarted.peersOfChannel(CHANNEL).isEmpty());
 
-    writer.publish(2, stored);
-    writer.publish(3, chain.get(2));
+    writer.publish(writer.height(), chain.get(2));
     nodes.network.rejoinAll();
-    writer.awaitCopies(2);
-    writer.publish(2, stored);
+    writer.awaitCopies(2, TIMEOUT);
+    writer.publish(2, chain.get(1));
 
-    assertThat(received).isEqualTo(chain);
+    assertReceives(chain);
   }
 
   @Test
   void applicationMayPublishWhileItHandlesABlock() throws Exception {
     List<Bytes> chain = chain(2, "entry");
-    CompletableFuture<Replica> self = new CompletableFuture<>();
+    CompletableFuture<ChannelLog> self = new CompletableFuture<>();
     self.complete(
-        new Replica(
+        follow(
             nodes.start("a", ORG),
-            config,
             block -> {
               received.add(block);
               if (received.size() == 1) {
@@ -351,7 +490,7 @@ class ReplicaFaultsTest {
 
     self.join().publish(1, chain.getFirst());
 
-    assertThat(received).isEqualTo(chain);
+    assertReceives(chain);
   }
 
   @Test

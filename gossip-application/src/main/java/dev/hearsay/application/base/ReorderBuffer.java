@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.application.base;
 
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
@@ -77,17 +77,17 @@ public final class ReorderBuffer {
   }
 
   /** Returns the lowest block that is waiting for an earlier block. */
-  Optional<Item> lowest() {
+  public Optional<Item> lowest() {
     return Optional.ofNullable(ahead.firstEntry()).map(Map.Entry::getValue);
   }
 
   /** Returns the blocks that are waiting for an earlier block, in order. */
-  List<Item> waiting() {
+  public List<Item> waiting() {
     return List.copyOf(ahead.values());
   }
 
   /** Returns whether the next block in order has arrived. */
-  boolean hasNext() {
+  public boolean hasNext() {
     return ahead.containsKey(next);
   }
 
@@ -98,19 +98,17 @@ public final class ReorderBuffer {
    * @param maySkipTo decides whether a block may be returned although earlier blocks are missing
    */
   public Optional<Item> poll(Predicate<Item> maySkipTo) {
-    if (ahead.isEmpty()) {
-      return Optional.empty();
-    }
-    Item lowest = ahead.firstEntry().getValue();
-    boolean isDue =
-        lowest.number() == next
-            || (!isBelow(firstExpected(), lowest.number()) && maySkipTo.test(lowest));
-    if (!isDue) {
-      return Optional.empty();
-    }
-    ahead.pollFirstEntry();
-    next = lowest.number() + 1;
-    return Optional.of(lowest);
+    Optional<Item> due = hasNext() ? lowest() : afterLostBlocks().filter(maySkipTo);
+    due.ifPresent(item -> {
+      ahead.pollFirstEntry();
+      next = item.number() + 1;
+    });
+    return due;
+  }
+
+  /** Returns the lowest buffered block if blocks are missing before it, and none will arrive. */
+  public Optional<Item> afterLostBlocks() {
+    return lowest().filter(item -> !hasNext() && !isBelow(firstExpected(), item.number()));
   }
 
   /**

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.application.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.domain.id.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;

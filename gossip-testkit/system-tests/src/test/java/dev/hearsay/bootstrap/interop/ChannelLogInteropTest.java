@@ -5,24 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Guice;
+import dev.hearsay.application.service.ChannelLog;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.FabricBlockFormat;
-import example.Replica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 
-/** The receiver in {@code docs/howto/use-the-service.md} gets its blocks from Fabric peers. */
-class ReplicaInteropTest {
+/** A node that follows a channel gets its blocks from Fabric peers. */
+class ChannelLogInteropTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @FabricTest
-  void lateReplicaGetsEveryBlockWhileMoreAreBeingOrdered(FabricNetwork network) throws Exception {
+  void lateNodeGetsEveryBlockWhileMoreAreBeingOrdered(FabricNetwork network) throws Exception {
     network.addBlocks(80);
     ChannelConfig config = ConfigBlocks.read(OrdererCluster.read(network.genesis())).orElseThrow();
     Path member = network.unusedMember(1).mspFolder().resolveSibling("");
@@ -33,13 +34,15 @@ class ReplicaInteropTest {
     FabricBlockFormat format = new FabricBlockFormat();
 
     try (GossipService node = Guice.createInjector(module).getInstance(GossipService.class)) {
-      Replica replica =
-          new Replica(
-              node, config, block -> received.add(format.summarize(block).orElseThrow().number()));
+      ChannelLog log =
+          node.follow(
+              config,
+              new InMemoryChannelStore(),
+              (number, block) -> received.add(format.summarize(block).orElseThrow().number()));
       network.orderBlocks(20);
 
       await().atMost(TIMEOUT).until(() -> received.size() >= network.height() - 1);
-      replica.awaitCopies(1);
+      log.awaitCopies(1, TIMEOUT);
     }
 
     assertThat(received)

@@ -7,6 +7,7 @@ import com.google.inject.Guice;
 import com.google.inject.Module;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.bootstrap.gossip.ServiceModule;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-class ReplicaTest {
+class LateNodeTest {
   final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
   final KeylessAuthority authority = new KeylessAuthority("test");
   final OrgId org = new OrgId("Org1MSP");
@@ -47,14 +48,17 @@ class ReplicaTest {
     try (var a = start("a");
         var b = start("b");
         var c = start("c")) {
-      var publisher = new Replica(a, config, block -> {});
-      new Replica(b, config, block -> {});
-      publisher.publish(1, authority.newBlock(config.channel(), 1, Bytes.utf8("hello")));
-      publisher.awaitCopies(1);
+      var log = a.follow(config, new InMemoryChannelStore(), (number, block) -> {});
+      b.follow(config, new InMemoryChannelStore(), (number, block) -> {});
+      log.publish(1, authority.newBlock(config.channel(), 1, Bytes.utf8("hello")));
+      log.awaitCopies(1, Duration.ofMinutes(1));
       List.of("b", "c").forEach(other -> network.separate("a", other));
 
       List<String> received = new CopyOnWriteArrayList<>();
-      new Replica(c, config, block -> received.add(KeylessAuthority.dataOf(block).toUtf8()));
+      c.follow(
+          config,
+          new InMemoryChannelStore(),
+          (number, block) -> received.add(KeylessAuthority.dataOf(block).toUtf8()));
 
       await().atMost(Duration.ofMinutes(1)).until(() -> received.equals(List.of("hello")));
     }

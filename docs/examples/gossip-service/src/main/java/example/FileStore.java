@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package example;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.ChannelStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Keeps a channel in one file, which has a record for each block and each position. A record is a
+ * number, a length, the block and a checksum. The store ends before the first damaged record, such
+ * as one that a crash has left incomplete, and the node then fetches the later blocks again.
+ */
+public final class FileStore implements ChannelStore, Closeable {
+  private static final int HEADER = Long.BYTES + Integer.BYTES;
+
+  /** The length in a record that holds a position instead of a block. */
+  private static final int POSITION = -1;
+
+  private final RandomAccessFile file;
+  private final Map<Long, Long> offsets = new HashMap<>();
+  private long end;
+  private long height = 1;
+  private long position = 1;
+
+  public FileStore(Path path) throws IOException {
+    file = new RandomAccessFile(path.toFile(), "rw");
+    for (Optional<ByteBuffer> record; (record = recordAt(end)).isPresent(); ) {
+      index(record.get());
+    }
+    file.setLength(end);
+  }
+
+  @Override
+  public synchronized long height() {
+    return height;
+  }
+
+  @Override
+  public synchronized long position() {
+    return position;
+  }
+
+  @Override
+  public synchronized Optional<Bytes> read(long number) {
+    try {
+      return offsets.containsKey(number)
+          ? recordAt(offsets.get(number))
+              .map(record -> Bytes.wrap(record.array()).slice(HEADER, record.getInt(Long.BYTES)))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void append(long number, Bytes block) {
+    write(number, block.length(), block.toArray());
+  }
+
+  @Override
+  public void savePosition(long number) {
+    write(number, POSITION, new byte[0]);
+  }
+
+  @Override
+  public void force() {
+    try {
+      file.getFD().sync();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+
+  private synchronized void write(long number, int length, byte[] block) {
+    ByteBuffer record = ByteBuffer.allocate(HEADER + block.length + Integer.BYTES);
+    record.putLong(number).putInt(length).put(block).putInt(checksumOf(record));
+    try {
+      file.seek(end);
+      file.write(record.array());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    index(record);
+  }
+
+  private void index(ByteBuffer record) {
+    long number = record.getLong(0);
+    if (record.getInt(Long.BYTES) == POSITION) {
+      position = number;
+    } else {
+      offsets.put(number, end);
+      height = number + 1;
+    }
+    end += record.capacity();
+  }
+
+  /** Returns the record at an offset, or empty if it is incomplete or damaged. */
+  private Optional<ByteBuffer> recordAt(long offset) throws IOException {
+    long room = file.length() - offset - HEADER - Integer.BYTES;
+    file.seek(offset + Long.BYTES);
+    int length = room < 0 ? 0 : Math.max(0, file.readInt());
+    if (length > room) {
+      return Optional.empty();
+    }
+    ByteBuffer record = ByteBuffer.allocate(HEADER + length + Integer.BYTES);
+    file.seek(offset);
+    file.readFully(record.array());
+    return Optional.of(record).filter(read -> read.getInt(HEADER + length) == checksumOf(read));
+  }
+
+  private static int checksumOf(ByteBuffer record) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(record.array(), 0, record.capacity() - Integer.BYTES);
+    return (int) checksum.getValue();
+  }
+}

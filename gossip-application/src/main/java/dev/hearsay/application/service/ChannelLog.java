@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import dev.hearsay.domain.id.Bytes;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A channel that a node {@linkplain GossipService#follow follows}. The log stores each block,
+ * serves the stored blocks to peers, and reports its height to them. If the crypto adapter supplies
+ * hashes, each block continues the store's chain. Block numbers are unsigned. Thread-safe.
+ *
+ * <p>The log does not apply the configuration blocks of Fabric's format. Check each one, and pass
+ * its configuration to {@link GossipService#joinChan}. Until then, blocks are verified with the
+ * previous configuration, and other organizations get no block after the configuration block,
+ * because the configuration may have removed them.
+ */
+public interface ChannelLog extends AutoCloseable {
+
+  /**
+   * Verifies a block, stores it durably, and then pushes it to the local organization. The consumer
+   * gets the block too. Returns when the network is ready for the next block, which does not mean
+   * that a peer has this one.
+   *
+   * <p>If the store fails, its exception is thrown, and the log keeps trying to store the block. Do
+   * not publish another block with that number. The same block may be published again.
+   *
+   * @param number the log's {@link #height}, or the number of a stored block
+   * @throws IllegalArgumentException if peers would reject the block, or its number
+   * @throws ForkedBlockException if the block does not continue the store's chain, or the store has
+   *     another block with this number
+   * @throws IllegalStateException if an earlier block is missing, or the log is closed
+   */
+  void publish(long number, Bytes block);
+
+  /**
+   * Waits until enough peers report that they have stored as many blocks as this log has now. Only
+   * heights are compared, so a channel must have one writer at a time.
+   *
+   * @throws TimeoutException if too few peers reported that height in time
+   * @throws IllegalStateException if the log is closed
+   */
+  void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;
+
+  /** Returns the number after that of the last durable block. The first block is number 1. */
+  long height();
+
+  /**
+   * Returns why blocks are held up, or empty if nothing is known to hold them up. For example, a
+   * block is missing, the consumer or the store fails, or a configuration is not in effect. The
+   * text is meant for people, and may change. Never blocks.
+   */
+  Optional<String> waiting();
+
+  /**
+   * Saves the consumer's position, and leaves the channel. Closing the node closes its logs too.
+   * The method waits up to 20 seconds for a running consumer, unless the consumer calls it, and no
+   * further block is passed on. The store stays open.
+   */
+  @Override
+  void close();
+}

@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.application.base.ReorderBuffer;
+import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.block.RequiredBlocks;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Puts a channel's blocks into its store in order, and tells the node what is durable. Blocks from
+ * peers are stored by the log's thread, and published blocks by their publisher, so the methods
+ * take turns. Thread-safe.
+ */
+final class LogWriter {
+  private final NodeApi node;
+  private final ChannelId channel;
+  private final ChannelStore store;
+  private final ConfigurationGate gate;
+  private final GapPolicy gaps;
+  private final ReorderBuffer buffer;
+  private final Queue<ChainNews> inbox = new ConcurrentLinkedQueue<>();
+
+  /** The blocks that have left the buffer, and are kept until the store has them durably. */
+  private final Deque<Item> notDurable = new ArrayDeque<>();
+
+  /** The number after that of the last block that has left the buffer, and that block's hash. */
+  private long next;
+
+  private Bytes lastHash;
+  private RequiredBlocks required = RequiredBlocks.ALL;
+  private long reported;
+  private boolean isClosed;
+  private volatile long height;
+  private volatile long position;
+  private volatile boolean hasLaterBlocks;
+
+  LogWriter(
+      NodeApi node, ChannelId channel, ChannelStore store, ConfigurationGate gate, GapPolicy gaps) {
+    this.node = node;
+    this.channel = channel;
+    this.store = store;
+    this.gate = gate;
+    this.gaps = gaps;
+    this.height = higher(store.height(), 1);
+    this.next = height;
+    this.reported = height;
+    this.position = higher(higher(store.position(), 1), gaps.first());
+    this.lastHash = store.read(height - 1).map(block -> linkOf(block).hash()).orElse(Bytes.EMPTY);
+    this.buffer = new ReorderBuffer(height);
+  }
+
+  /** Joins without waiting in between, so that the node knows the chain before a block arrives. */
+  synchronized CompletionStage<Void> join(ChannelConfig config) {
+    store.savePosition(position);
+    store.force(); // The last run may have ended between an append and its force.
+    gate.resume(store, config);
+    node.serveBlocks(channel, this::read);
+    require(required);
+    CompletionStage<Void> joined = node.joinChan(config);
+    gate.tellNode();
+    CompletionStage<Void> reported = node.updateLedgerHeight(height, lastHash, channel);
+    return joined.thenCompose(done -> reported);
+  }
+
+  /** Queues news from the node. Never waits. */
+  void receive(ChainNews news) {
+    inbox.add(news);
+  }
+
+  /** Stores the blocks that are due. If the store fails, the next call tries again. */
+  synchronized void storeArrived() {
+    takeDueBlocks();
+    makeDurable();
+    reportHeight();
+  }
+
+  /**
+   * Stores a verified block of the application, and then pushes it.
+   *
+   * @return the stage of {@link GossipService#gossipBlock}
+   */
+  synchronized CompletionStage<Void> publish(long number, Bytes block) {
+    if (isClosed) {
+      throw new IllegalStateException("the log of channel '%s' is closed".formatted(channel));
+    }
+    takeDueBlocks();
+    if (isBelow(next, number)) {
+      throw new IllegalStateException(
+          "block %s of channel '%s' is not published, because block %s is missing"
+              .formatted(Long.toUnsignedString(number), channel, Long.toUnsignedString(next)));
+    }
+    makeDurable(); // A failing store must not collect further blocks in memory.
+    if (number == next) {
+      append(number, block);
+    } else if (!read(number).filter(stored -> isSame(stored, block)).isPresent()) {
+      throw new ForkedBlockException(channel, number, "the store does not have this block");
+    }
+    CompletionStage<Void> pushed = node.gossipBlock(channel, number, block);
+    reportHeight();
+    return pushed;
+  }
+
+  private void append(long number, Bytes block) {
+    if (!linkOf(block).follows(number, lastHash)) {
+      throw new ForkedBlockException(
+          channel, number, "its previous hash does not match the store's last block");
+    }
+    buffer.put(new Item(number, block));
+    takeDueBlocks();
+    makeDurable();
+  }
+
+  private boolean isSame(Bytes stored, Bytes block) {
+    BlockLink link = linkOf(block);
+    return link.isKnown() ? link.equals(linkOf(stored)) : block.equals(stored);
+  }
+
+  private void takeDueBlocks() {
+    for (ChainNews news; (news = inbox.poll()) != null; ) {
+      switch (news) {
+        case ChainNews.Delivered(Item block) -> buffer.put(block);
+        case ChainNews.GivenUp(long from, long to) -> buffer.giveUp(from, to);
+        case ChainNews.Withdrawn(long from, long to) -> buffer.withdraw(from, to);
+      }
+    }
+    while (takeNext()) {}
+    hasLaterBlocks = buffer.size() > 0;
+    RequiredBlocks now = buffer.lowest().map(this::requiredBefore).orElse(RequiredBlocks.ALL);
+    if (!now.equals(required)) {
+      require(now);
+    }
+  }
+
+  private boolean takeNext() {
+    // The crypto adapter may throw, so it is called while the block is still in the buffer.
+    BlockLink link = buffer.lowest().map(item -> linkOf(item.block())).orElse(BlockLink.UNKNOWN);
+    Optional<Item> due = buffer.poll(item -> maySkipTo(item, position));
+    due.ifPresent(item -> {
+      if (item.number() == next && !link.follows(next, lastHash)) {
+        buffer.discard(item, next);
+        new Rejections(node.metrics())
+            .add(Rejection.BAD_BLOCK, "channel " + channel, "it does not continue the store");
+      } else {
+        notDurable.add(item);
+        next = item.number() + 1;
+        lastHash = link.hash();
+      }
+    });
+    return due.isPresent();
+  }
+
+  private void makeDurable() {
+    if (notDurable.isEmpty()) {
+      return;
+    }
+    long stored = store.height(); // After a failure, the store may have kept some of the blocks.
+    for (Item item : notDurable) {
+      if (!isBelow(item.number(), stored)) {
+        store.append(item.number(), item.block());
+      }
+    }
+    store.force();
+    for (Item item : notDurable) {
+      gate.storing(item.number(), item.block());
+      item.done().run();
+    }
+    notDurable.clear();
+    height = next;
+  }
+
+  /** The node forgets the height and the gate if the application makes it leave and join. */
+  private void reportHeight() {
+    gate.update();
+    boolean isForgotten =
+        node.view().channel(channel).filter(view -> view.ledgerHeight() == 1).isPresent();
+    if (reported != height || (isForgotten && height != 1)) {
+      reported = height;
+      if (gate.problem().isPresent()) {
+        gate.tellNode();
+      }
+      node.ledgerGrew(new Command.UpdateLedgerHeight(channel, height, lastHash));
+    }
+  }
+
+  // ---- Gaps
+
+  /**
+   * Lets the node give up on one gap at a time, once the block after the gap has shown whether the
+   * gap contains a configuration.
+   */
+  private RequiredBlocks requiredBefore(Item afterGap) {
+    long from = lower(higher(position, gaps.requiredFrom()), firstNeededFor(afterGap));
+    return isBelow(next, from)
+        ? new RequiredBlocks(from, /* hasLedger= */ true)
+        : RequiredBlocks.ALL;
+  }
+
+  private void require(RequiredBlocks blocks) {
+    required = blocks;
+    var ignored = node.request(new Command.RequireEveryBlock(channel, blocks));
+  }
+
+  /** Returns a block's number, or that of its configuration if the store lacks the latter. */
+  private long firstNeededFor(Item item) {
+    long configuration = gate.configurationBefore(item.block());
+    return isBelow(configuration, next) ? item.number() : lower(configuration, item.number());
+  }
+
+  private boolean maySkipTo(Item item, long firstWanted) {
+    return !isBelow(firstWanted, item.number()) && firstNeededFor(item) == item.number();
+  }
+
+  /** Returns the number of the block after a gap that the policy lets the consumer skip now. */
+  synchronized Optional<Long> afterSkippableGap() {
+    return buffer
+        .afterLostBlocks()
+        .filter(item -> notDurable.isEmpty() && maySkipTo(item, gaps.requiredFrom()))
+        .map(Item::number)
+        .filter(number -> isBelow(position, number));
+  }
+
+  /** Returns the lowest missing block that must arrive before the log can continue. */
+  synchronized long neededBlock() {
+    return higher(next, required.from());
+  }
+
+  // ---- The consumer's position
+
+  long position() {
+    return position;
+  }
+
+  /** Records the next block that the consumer needs. */
+  synchronized void advanceTo(long number) {
+    position = number;
+    store.savePosition(number);
+    if (isBelow(height, number)) {
+      store.force(); // After a crash, the position must not point into the gap that now follows.
+    }
+  }
+
+  /** Makes the position durable, and refuses further blocks from the application. */
+  synchronized void close() {
+    isClosed = true;
+    store.savePosition(position);
+    store.force();
+  }
+
+  // ---- State. These methods never wait for a write.
+
+  ChannelId channel() {
+    return channel;
+  }
+
+  long height() {
+    return height;
+  }
+
+  boolean hasLaterBlocks() {
+    return hasLaterBlocks;
+  }
+
+  /** Returns a block only if it is durable. */
+  Optional<Bytes> read(long number) {
+    return isBelow(number, height) ? store.read(number) : Optional.empty();
+  }
+
+  private BlockLink linkOf(Bytes block) {
+    return node.ports.crypto().linkOf(block);
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.howto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.inject.Guice;
+import com.google.inject.Module;
+import com.google.inject.util.Modules;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.ChannelLog;
+import dev.hearsay.application.service.GapPolicy;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
+import dev.hearsay.bootstrap.gossip.GossipModule;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.ExampleNetwork;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.wire.common.Config;
+import dev.hearsay.wire.common.ConfigEnvelope;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A followed channel with configuration blocks in Fabric's format. */
+@Timeout(300)
+class ChannelLogConfigurationTest {
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @AutoClose private final Closer closer = new Closer();
+  private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
+  private final List<Long> received = new CopyOnWriteArrayList<>();
+  private ExampleNetwork network;
+  private ChannelConfig config;
+
+  /** Blocks 1 to 3, of which block 2 is a configuration. */
+  private List<Bytes> chain;
+
+  @BeforeEach
+  void createChain(@TempDir Path keys) {
+    network = new ExampleNetwork(keys, 2, 1);
+    config = network.channel(CHANNEL, "a:7051");
+    BlockMaker orderer = network.orderer(CHANNEL);
+    Config next = Config.newBuilder().setSequence(config.sequence() + 1).build();
+    chain =
+        List.of(
+            orderer.next("one").serialized(),
+            orderer.configuring(ConfigEnvelope.newBuilder().setConfig(next).build()).serialized(),
+            orderer.next("three").serialized());
+  }
+
+  private GossipService start(String name, String org, int peer) {
+    Endpoint endpoint = Endpoint.of(name, 7051);
+    var transport = TransportAdapter.withoutTls(links.join(name, endpoint), endpoint::port);
+    var module =
+        new GossipModule(org, network.peer(org, peer), endpoint.text())
+            .settings(NodeSettings.defaults().faster(10));
+    Module swap = binder -> binder.bind(TransportAdapter.class).toInstance(transport);
+    return closer.register(
+        Guice.createInjector(Modules.override(module).with(swap)).getInstance(GossipService.class));
+  }
+
+  private ChannelLog read(GossipService node, GapPolicy gaps) {
+    return node.follow(
+        config, new InMemoryChannelStore(), (number, block) -> received.add(number), gaps);
+  }
+
+  private static void assertWaits(ChannelLog log, String reason) {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(log.waiting().orElse("")).contains(reason));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void otherOrganizationGetsNoBlockAfterAConfigurationUntilItIsInEffect(boolean isRestarted)
+      throws Exception {
+    ChannelStore store = new InMemoryChannelStore();
+    for (int number = 1; isRestarted && number <= 3; number++) {
+      store.append(number, chain.get(number - 1));
+    }
+    GossipService a = start("a", "Org1MSP", 0);
+    ChannelLog log = a.follow(config, store, (number, block) -> {});
+    GossipService guest = start("other", "Org2MSP", 0);
+    ChannelLog other = read(guest, GapPolicy.waitForEveryBlock());
+    ChannelConfig next =
+        new ChannelConfig(
+            CHANNEL, config.sequence() + 1, config.applicationOrgs(), config.ordererOrgs());
+    guest.joinChan(next);
+    ChannelLog colleague =
+        start("b", "Org1MSP", 1).follow(config, new InMemoryChannelStore(), (n, block) -> {});
+    for (int number = 1; number <= 3; number++) {
+      log.publish(number, chain.get(number - 1));
+    }
+
+    await().atMost(TIMEOUT).until(() -> colleague.height() == 4);
+    assertWaits(other, "block 3");
+    assertWaits(log, "the configuration in block 2 is not in effect");
+    assertThat(received).containsExactly(1L, 2L);
+
+    a.joinChan(next);
+
+    await().atMost(TIMEOUT).until(() -> received.contains(3L));
+    assertThat(log.waiting()).isEmpty();
+  }
+
+  @Test
+  void gapWithAConfigurationIsNotSkipped() {
+    ChannelStore store = new InMemoryChannelStore();
+    store.append(3, chain.get(2));
+    ChannelLog holder =
+        start("a", "Org1MSP", 0).follow(config, store, (n, block) -> {}, GapPolicy.startAt(3));
+    ChannelLog log = read(start("b", "Org1MSP", 1), GapPolicy.skip(missed -> received.add(-1L)));
+
+    holder.publish(3, chain.get(2));
+
+    assertWaits(log, "block 2");
+    assertThat(received).isEmpty();
+  }
+}
