@@ -124,6 +124,15 @@ class AdminAccessTest {
     }
   }
 
+  @Test
+  void deletedTokenIsWrittenAgain() throws IOException {
+    try (CommandInThread ignored = node()) {
+      Files.delete(token());
+
+      assertThat(ask("log", "a=nonsense")).contains("valid level");
+    }
+  }
+
   /** Behind a sidecar proxy, every client has a loopback address. */
   @Test
   void loopbackAddressIsNotEnough() throws Exception {

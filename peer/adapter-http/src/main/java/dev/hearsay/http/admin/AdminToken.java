@@ -62,8 +62,7 @@ final class AdminToken implements AutoCloseable {
    * writable.
    */
   synchronized Optional<Path> write() {
-    // Operating systems delete old temporary files.
-    if (file == null || (temporaryDirectory != null && Files.notExists(file))) {
+    if (file == null || Files.notExists(file)) {
       try {
         file = writeToDataOrTemporaryDirectory();
       } catch (IOException unwritable) {
@@ -78,8 +77,17 @@ final class AdminToken implements AutoCloseable {
       return writeTo(dataDirectory.get());
     } catch (IOException unwritable) {
       close();
-      temporaryDirectory = Files.createTempDirectory("hearsay-");
+      temporaryDirectory = newTemporaryDirectory();
       return writeTo(temporaryDirectory);
+    }
+  }
+
+  /** In a container with a read-only file system, only the shared memory is writable. */
+  private static Path newTemporaryDirectory() throws IOException {
+    try {
+      return Files.createTempDirectory("hearsay-");
+    } catch (IOException readOnly) {
+      return Files.createTempDirectory(Path.of("/dev/shm"), "hearsay-");
     }
   }
 
