@@ -12,7 +12,7 @@ import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.wire.config.FabricBlockFormat;
+import dev.hearsay.wire.common.ConfigEnvelope;
 import java.util.Optional;
 
 /**
@@ -32,8 +32,6 @@ public final class ProtobufCodec implements MessageCodec {
    * memory budget imposes a stricter limit.
    */
   public static final int MAX_PARTS = 1 << 18;
-
-  private static final FabricBlockFormat BLOCKS = new FabricBlockFormat();
 
   @Override
   public Decoded<SignedMessage> decode(Envelope envelope) {
@@ -104,11 +102,32 @@ public final class ProtobufCodec implements MessageCodec {
 
   @Override
   public long lastConfigurationOf(Bytes block) {
-    return BLOCKS.summarize(block).map(BlockSummary::lastConfiguration).orElse(0L);
+    try {
+      return SerializedBlocks.summarize(SerializedBlocks.parse(block))
+          .map(BlockSummary::lastConfiguration)
+          .orElse(0L);
+    } catch (InvalidProtocolBufferException otherFormat) {
+      return 0;
+    }
   }
 
   @Override
   public Optional<Long> configSequenceOf(Bytes block) {
-    return BLOCKS.configSequence(block);
+    Optional<Bytes> content =
+        SerializedBlocks.transactionsOrNone(block).stream()
+            .findFirst()
+            .flatMap(Transaction::read)
+            .filter(transaction -> transaction.type() == Transaction.CONFIG)
+            .map(Transaction::data);
+    if (content.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      ConfigEnvelope envelope =
+          BoundedParser.parseAlone(ConfigEnvelope.getDefaultInstance(), content.get());
+      return Optional.of(envelope.getConfig().getSequence());
+    } catch (InvalidProtocolBufferException malformed) {
+      return Optional.empty();
+    }
   }
 }

@@ -10,6 +10,7 @@ import static dev.hearsay.application.acceptance.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.service.ChannelLog;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
@@ -177,6 +178,8 @@ class CarelessApplicationTest {
         calls.add(new Call(method, stage));
       } else if (result instanceof Subscription<?> subscription) {
         targets.add(subscription);
+      } else if (result instanceof ChannelLog log) {
+        log.close();
       }
     } catch (InvocationTargetException failed) {
       assertExpected(method, failed.getTargetException(), mustReject);
@@ -201,6 +204,8 @@ class CarelessApplicationTest {
           .as("%s: %s", method, thrown.getMessage())
           .anyMatch(
               parameter -> String.valueOf(thrown.getMessage()).startsWith(parameter.getName()));
+    } else if (method.getName().equals("follow") && thrown instanceof IllegalStateException) {
+      assertThat(thrown).hasMessageContaining("already joined");
     } else if (!(thrown instanceof CarelessArguments.Planted)) {
       assertThat(thrown)
           .as("%s", method)

@@ -6,7 +6,9 @@ import static dev.hearsay.application.acceptance.RunningNodes.config;
 import static dev.hearsay.application.acceptance.RunningNodes.internal;
 
 import dev.hearsay.application.node.Interest;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -131,6 +133,8 @@ final class CarelessArguments {
     boolean isOrdinary = random.nextInt(3) > 0;
     return switch (type.getSimpleName()) {
       case "boolean" -> random.nextBoolean();
+      case "ChannelStore" -> new InMemoryChannelStore();
+      case "GapPolicy" -> oneOf(GapPolicy.waitForEveryBlock(), GapPolicy.startAt(-1));
       case "int" -> oneOf(0, 1, 1, 2, -1, Integer.MAX_VALUE, Integer.MIN_VALUE);
       case "long" -> oneOf(0L, 1L, 2L, 9L, -1L, -2L, Long.MAX_VALUE, Long.MIN_VALUE);
       case "String" -> oneOf("", "text", "\0\n\ud800", "x".repeat(70_000));

@@ -76,7 +76,8 @@ class ChangedSettingsTest {
       case String text -> text + "x";
       case Integer number -> number + 1;
       case Long number -> number + 1;
-      case Duration duration -> duration.plusMillis(1);
+      // A longer interval would also lengthen the timeouts that follow it.
+      case Duration duration -> duration.isZero() ? Duration.ofMillis(1) : duration.minusNanos(1);
       case Record record -> {
         Object[] values = values(record);
         values[0] = other(values[0]);

@@ -146,8 +146,7 @@ class ChannelLogTest {
     GossipService writer = nodes.start("writer", ORG);
     GossipService reader = nodes.start("reader", ORG);
     GossipService impatient = nodes.start("impatient", ORG);
-    ChannelLog publisher =
-        writer.follow(config, storeWith(chain.subList(0, 2), 2), (number, block) -> {});
+    ChannelLog publisher = writer.follow(config, storeWith(chain, 3), (number, block) -> {});
     ChannelLog log = follow(reader, received::add);
     List<Object> seen = new CopyOnWriteArrayList<>();
     impatient.follow(
