@@ -33,7 +33,7 @@ public final class FileStore implements ChannelStore, Closeable {
 
   public FileStore(Path path) throws IOException {
     file = new RandomAccessFile(path.toFile(), "rw");
-    for (Optional<ByteBuffer> record; (record = recordAt(end)).isPresent(); ) {
+    for (var record = recordAt(end); record.isPresent(); record = recordAt(end)) {
       index(record.get());
     }
     file.setLength(end);
@@ -53,8 +53,7 @@ public final class FileStore implements ChannelStore, Closeable {
   public synchronized Optional<Bytes> read(long number) {
     try {
       return offsets.containsKey(number)
-          ? recordAt(offsets.get(number))
-              .map(record -> Bytes.wrap(record.array()).slice(HEADER, record.getInt(Long.BYTES)))
+          ? recordAt(offsets.get(number)).map(FileStore::blockIn)
           : Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -122,9 +121,13 @@ public final class FileStore implements ChannelStore, Closeable {
     return Optional.of(record).filter(read -> read.getInt(HEADER + length) == checksumOf(read));
   }
 
+  private static Bytes blockIn(ByteBuffer record) {
+    return Bytes.wrap(record.array(), record.arrayOffset() + HEADER, record.getInt(Long.BYTES));
+  }
+
   private static int checksumOf(ByteBuffer record) {
     CRC32C checksum = new CRC32C();
-    checksum.update(record.array(), 0, record.capacity() - Integer.BYTES);
+    checksum.update(record.array(), record.arrayOffset(), record.capacity() - Integer.BYTES);
     return (int) checksum.getValue();
   }
 }

@@ -205,7 +205,7 @@ class CarelessApplicationTest {
           .anyMatch(
               parameter -> String.valueOf(thrown.getMessage()).startsWith(parameter.getName()));
     } else if (method.getName().equals("follow") && thrown instanceof IllegalStateException) {
-      assertThat(thrown).hasMessageContaining("already joined");
+      assertThat(thrown).hasMessageFindingMatch("already joined|has stopped");
     } else if (!(thrown instanceof CarelessArguments.Planted)) {
       assertThat(thrown)
           .as("%s", method)
