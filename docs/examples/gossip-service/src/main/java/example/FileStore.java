@@ -16,11 +16,12 @@ import java.util.zip.CRC32C;
 
 /**
  * Keeps a channel in one file, which has a record for each block and each position. A record is a
- * number, a length, the block and a checksum. The store ends before the first damaged record, such
- * as one that a crash has left incomplete, and the node then fetches the later blocks again.
+ * number, a length, the length's complement, the block and a checksum. A last record that a crash
+ * has left incomplete is dropped. Any other damage is an error, because a writer that has lost
+ * blocks would fork the chain.
  */
 public final class FileStore implements ChannelStore, Closeable {
-  private static final int HEADER = Long.BYTES + Integer.BYTES;
+  private static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
 
   /** The length in a record that holds a position instead of a block. */
   private static final int POSITION = -1;
@@ -33,10 +34,15 @@ public final class FileStore implements ChannelStore, Closeable {
 
   public FileStore(Path path) throws IOException {
     file = new RandomAccessFile(path.toFile(), "rw");
-    for (var record = recordAt(end); record.isPresent(); record = recordAt(end)) {
-      index(record.get());
+    try {
+      for (var record = recordAt(end); record.isPresent(); record = recordAt(end)) {
+        index(record.get());
+      }
+      file.setLength(end);
+    } catch (IOException e) {
+      file.close();
+      throw e;
     }
-    file.setLength(end);
   }
 
   @Override
@@ -86,7 +92,7 @@ public final class FileStore implements ChannelStore, Closeable {
 
   private synchronized void write(long number, int length, byte[] block) {
     ByteBuffer record = ByteBuffer.allocate(HEADER + block.length + Integer.BYTES);
-    record.putLong(number).putInt(length).put(block).putInt(checksumOf(record));
+    record.putLong(number).putInt(length).putInt(~length).put(block).putInt(checksumOf(record));
     try {
       file.seek(end);
       file.write(record.array());
@@ -107,18 +113,30 @@ public final class FileStore implements ChannelStore, Closeable {
     end += record.capacity();
   }
 
-  /** Returns the record at an offset, or empty if it is incomplete or damaged. */
+  /** Returns the record at an offset, or empty if the file ends within it. */
   private Optional<ByteBuffer> recordAt(long offset) throws IOException {
     long room = file.length() - offset - HEADER - Integer.BYTES;
-    file.seek(offset + Long.BYTES);
-    int length = room < 0 ? 0 : Math.max(0, file.readInt());
-    if (length > room) {
+    if (room < 0) {
       return Optional.empty();
     }
-    ByteBuffer record = ByteBuffer.allocate(HEADER + length + Integer.BYTES);
+    file.seek(offset + Long.BYTES);
+    int length = file.readInt();
+    requireIntact(file.readInt() == ~length, offset);
+    int size = Math.max(0, length);
+    if (size > room) {
+      return Optional.empty();
+    }
+    ByteBuffer record = ByteBuffer.allocate(HEADER + size + Integer.BYTES);
     file.seek(offset);
     file.readFully(record.array());
-    return Optional.of(record).filter(read -> read.getInt(HEADER + length) == checksumOf(read));
+    requireIntact(record.getInt(HEADER + size) == checksumOf(record), offset);
+    return Optional.of(record);
+  }
+
+  private static void requireIntact(boolean isIntact, long offset) throws IOException {
+    if (!isIntact) {
+      throw new IOException("the store is damaged at byte " + offset + "; restore it");
+    }
   }
 
   private static Bytes blockIn(ByteBuffer record) {

@@ -26,7 +26,8 @@ public interface ChannelLog extends AutoCloseable {
    * <p>If the store fails, its exception is thrown, and the log keeps trying to store the block. Do
    * not publish another block with that number. The same block may be published again.
    *
-   * @param number the log's {@link #height}, or the number of a stored block
+   * @param number the log's {@link #height}, the number of a stored block, or the first block that
+   *     a {@link GapPolicy} names
    * @throws IllegalArgumentException if peers would reject the block, or its number
    * @throws ForkedBlockException if the block does not continue the store's chain, or the store has
    *     another block with this number
@@ -54,9 +55,10 @@ public interface ChannelLog extends AutoCloseable {
   Optional<String> waiting();
 
   /**
-   * Saves the consumer's position, and leaves the channel. Closing the node closes its logs too.
-   * The method waits up to 20 seconds for a running consumer, unless the consumer calls it, and no
-   * further block is passed on. The store stays open.
+   * Saves the consumer's position, and leaves the channel. Closing the node closes its logs too. No
+   * further block is passed on, and the store stays open. Unless the consumer calls this method, it
+   * waits up to 20 seconds for a running consumer, whereas closing the node waits five. A consumer
+   * that takes longer gets its block again after a restart.
    */
   @Override
   void close();

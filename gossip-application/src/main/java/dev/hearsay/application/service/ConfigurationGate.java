@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * except for {@link #problem}.
  */
 final class ConfigurationGate {
+  /** The sequence number of a configuration that the store lacks, which is never in effect. */
+  private static final long UNKNOWN = BlockNumbers.HIGHEST;
+
   private final NodeApi node;
   private final ChannelId channel;
   private volatile @Nullable Pending pending;
@@ -47,8 +50,11 @@ final class ConfigurationGate {
    */
   void resume(ChannelStore store, ChannelConfig config) {
     long number = store.read(store.height() - 1).map(this::configurationBefore).orElse(0L);
-    store
-        .read(number)
+    Optional<Bytes> block = store.read(number);
+    if (number != 0 && block.isEmpty()) {
+      pending = new Pending(0, number, UNKNOWN);
+    }
+    block
         .flatMap(node.ports.codec()::configSequenceOf)
         .filter(sequence -> isBelow(config.sequence(), sequence))
         .ifPresent(sequence -> pending = new Pending(0, number, sequence));
@@ -60,7 +66,7 @@ final class ConfigurationGate {
       node.ports
           .codec()
           .configSequenceOf(block)
-          .filter(sequence -> !isInEffect(sequence))
+          .filter(sequence -> pending != null || !isInEffect(sequence))
           .ifPresent(sequence -> {
             Pending earlier = pending;
             long limit = earlier == null ? number + 1 : earlier.sharedBelow();
@@ -97,7 +103,11 @@ final class ConfigurationGate {
     return Optional.ofNullable(pending)
         .filter(current -> !isInEffect(current.sequence()))
         .map(current ->
-            "the configuration in block %s is not in effect, so other organizations get no later block; pass it to joinChan"
+            (current.sequence() == UNKNOWN
+                    ? "the store lacks the configuration in block %s, so other organizations get no"
+                          + " block; restore it"
+                    : "the configuration in block %s is not in effect, so other organizations get"
+                          + " no later block; pass it to joinChan")
                 .formatted(Long.toUnsignedString(current.block())));
   }
 }

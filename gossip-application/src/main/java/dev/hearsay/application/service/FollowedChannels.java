@@ -7,6 +7,7 @@ import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -33,13 +34,22 @@ final class FollowedChannels {
       ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {
     ChannelId channel = config.channel();
     ConfigurationGate gate = new ConfigurationGate(node, channel);
-    LogWriter writer = new LogWriter(node, channel, store, gate, gaps);
+    WatchedStore watched = new WatchedStore(store, new CallWatch(patience, clock));
+    CallWatch consuming = new CallWatch(patience, clock);
+    LogWriter writer = new LogWriter(node, channel, watched, gate, gaps);
     RunningLog log =
         new RunningLog(
             node,
             writer,
-            new LogReader(writer, consumer, gaps),
-            new LogObstacles(node, writer, gate, patience, clock),
+            new LogReader(writer, consumer, gaps, consuming),
+            new LogObstacles(
+                node,
+                writer,
+                gate,
+                watched.writes(),
+                consuming,
+                new CallWatch(patience, clock),
+                clock),
             () -> logs.remove(channel));
     // A node never delivers a block twice, so a log that came after the join could miss blocks.
     if (node.isInOrJoining(channel) || logs.putIfAbsent(channel, log) != null) {
@@ -58,5 +68,10 @@ final class FollowedChannels {
   void stopAll() {
     isStopped = true;
     logs.values().forEach(RunningLog::stop);
+  }
+
+  /** Tells a channel's log, if there is one, that a configuration has taken effect. */
+  void configured(ChannelId channel) {
+    Optional.ofNullable(logs.get(channel)).ifPresent(RunningLog::wake);
   }
 }

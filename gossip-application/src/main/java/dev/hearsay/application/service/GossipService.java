@@ -47,7 +47,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    * @param config the channel's latest configuration that the application knows
    * @param store an empty store, or the one from an earlier run; the application closes it after
    *     the node
-   * @throws IllegalArgumentException if the configuration cannot be used
+   * @throws IllegalArgumentException if the configuration cannot be used, or the store lacks its
+   *     last block
    * @throws IllegalStateException if the node has already joined the channel, or has stopped
    */
   ChannelLog follow(ChannelConfig config, ChannelStore store, BlockConsumer consumer);

@@ -6,18 +6,23 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.domain.block.BlockRange;
 import java.util.Optional;
 
-/**
- * Passes the stored blocks of a log to its consumer, one per call. Confined to the log's thread.
- */
+/** Passes the stored blocks of a log to its consumer. One thread at a time uses it. */
 final class LogReader {
   private final LogWriter log;
   private final BlockConsumer consumer;
   private final GapPolicy gaps;
+  private final CallWatch watch;
 
-  LogReader(LogWriter log, BlockConsumer consumer, GapPolicy gaps) {
+  LogReader(LogWriter log, BlockConsumer consumer, GapPolicy gaps, CallWatch watch) {
     this.log = log;
     this.consumer = consumer;
     this.gaps = gaps;
+    this.watch = watch;
+  }
+
+  /** Returns whether {@link #passNext} has something to pass on. Thread-safe. */
+  boolean hasNext() {
+    return isBelow(log.position(), log.height()) || log.afterSkippableGap().isPresent();
   }
 
   /**
@@ -27,22 +32,24 @@ final class LogReader {
    */
   boolean passNext() throws Exception {
     long number = log.position();
-    if (isBelow(number, log.height())) {
-      consumer.accept(number, log.read(number).orElseThrow(LogReader::notStored));
-      moveTo(number + 1);
-      return true;
+    boolean isStored = isBelow(number, log.height());
+    Optional<Long> next = isStored ? Optional.of(number + 1) : log.afterSkippableGap();
+    if (next.isEmpty()) {
+      return false;
     }
-    Optional<Long> afterGap = log.afterSkippableGap();
-    if (afterGap.isPresent()) {
-      gaps.reportSkipped(new BlockRange(number, afterGap.get()));
-      moveTo(afterGap.get());
+    watch.begin();
+    try {
+      if (isStored) {
+        consumer.accept(number, log.read(number).orElseThrow(LogReader::notStored));
+      } else {
+        gaps.reportSkipped(new BlockRange(number, next.get()));
+      }
+    } finally {
+      watch.end();
+      Thread.interrupted(); // An interrupt that the application has left is not for the next call.
     }
-    return afterGap.isPresent();
-  }
-
-  private void moveTo(long number) {
-    Thread.interrupted(); // An interrupt that the application has left would close a FileChannel.
-    log.advanceTo(number);
+    log.advanceTo(next.get());
+    return true;
   }
 
   private static IllegalStateException notStored() {

@@ -47,6 +47,11 @@ final class LogWriter {
   private RequiredBlocks required = RequiredBlocks.ALL;
   private long reported;
   private boolean isClosed;
+
+  /** False while the position is only the policy's first block, which the next run may change. */
+  private boolean hasAdvanced;
+
+  private boolean hasUnsavedPosition;
   private volatile long height;
   private volatile long position;
   private volatile boolean hasLaterBlocks;
@@ -62,13 +67,21 @@ final class LogWriter {
     this.next = height;
     this.reported = height;
     this.position = higher(higher(store.position(), 1), gaps.first());
-    this.lastHash = store.read(height - 1).map(block -> linkOf(block).hash()).orElse(Bytes.EMPTY);
+    this.lastHash = height == 1 ? Bytes.EMPTY : linkOf(lastBlock()).hash();
     this.buffer = new ReorderBuffer(height);
+  }
+
+  private Bytes lastBlock() {
+    return store
+        .read(height - 1)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "store: it lacks its last block, %s, so the next block cannot be checked"
+                    .formatted(Long.toUnsignedString(height - 1))));
   }
 
   /** Joins without waiting in between, so that the node knows the chain before a block arrives. */
   synchronized CompletionStage<Void> join(ChannelConfig config) {
-    store.savePosition(position);
     store.force(); // The last run may have ended between an append and its force.
     gate.resume(store, config);
     node.serveBlocks(channel, this::read);
@@ -86,9 +99,13 @@ final class LogWriter {
 
   /** Stores the blocks that are due. If the store fails, the next call tries again. */
   synchronized void storeArrived() {
+    if (isClosed) {
+      return;
+    }
     takeDueBlocks();
     makeDurable();
     reportHeight();
+    savePosition();
   }
 
   /**
@@ -101,13 +118,13 @@ final class LogWriter {
       throw new IllegalStateException("the log of channel '%s' is closed".formatted(channel));
     }
     takeDueBlocks();
-    if (isBelow(next, number)) {
+    if (isBelow(next, number) && !maySkipTo(new Item(number, block), position)) {
       throw new IllegalStateException(
           "block %s of channel '%s' is not published, because block %s is missing"
               .formatted(Long.toUnsignedString(number), channel, Long.toUnsignedString(next)));
     }
     makeDurable(); // A failing store must not collect further blocks in memory.
-    if (number == next) {
+    if (!isBelow(number, next)) {
       append(number, block);
     } else if (!read(number).filter(stored -> isSame(stored, block)).isPresent()) {
       throw new ForkedBlockException(channel, number, "the store does not have this block");
@@ -118,10 +135,11 @@ final class LogWriter {
   }
 
   private void append(long number, Bytes block) {
-    if (!linkOf(block).follows(number, lastHash)) {
+    if (number == next && !linkOf(block).follows(number, lastHash)) {
       throw new ForkedBlockException(
           channel, number, "its previous hash does not match the store's last block");
     }
+    buffer.giveUp(next, number);
     buffer.put(new Item(number, block));
     takeDueBlocks();
     makeDurable();
@@ -170,8 +188,12 @@ final class LogWriter {
     if (notDurable.isEmpty()) {
       return;
     }
-    long stored = store.height(); // After a failure, the store may have kept some of the blocks.
     for (Item item : notDurable) {
+      long stored = higher(store.height(), 1); // After a failure, the store may have some blocks.
+      if (isBelow(stored, item.number()) && isBelow(store.position(), item.number())) {
+        store.savePosition(item.number());
+        store.force(); // After a crash, the position must not point into the gap.
+      }
       if (!isBelow(item.number(), stored)) {
         store.append(item.number(), item.block());
       }
@@ -236,9 +258,17 @@ final class LogWriter {
         .filter(number -> isBelow(position, number));
   }
 
-  /** Returns the lowest missing block that must arrive before the log can continue. */
-  synchronized long neededBlock() {
-    return higher(next, required.from());
+  /** Returns the number of a configuration block in the lowest gap, if there is one. */
+  synchronized Optional<Long> missingConfiguration() {
+    return buffer
+        .lowest()
+        .filter(item -> firstNeededFor(item) != item.number())
+        .map(this::firstNeededFor);
+  }
+
+  /** Returns whether the policy lets the log continue without its next block. */
+  boolean maySkip() {
+    return isBelow(height, higher(position, gaps.requiredFrom()));
   }
 
   // ---- The consumer's position
@@ -250,17 +280,31 @@ final class LogWriter {
   /** Records the next block that the consumer needs. */
   synchronized void advanceTo(long number) {
     position = number;
-    store.savePosition(number);
-    if (isBelow(height, number)) {
-      store.force(); // After a crash, the position must not point into the gap that now follows.
+    hasAdvanced = true;
+    hasUnsavedPosition = true;
+    try {
+      savePosition();
+    } catch (RuntimeException ignored) {
+      // The next call of storeArrived tries again, and reports the store instead of the consumer.
     }
   }
 
-  /** Makes the position durable, and refuses further blocks from the application. */
+  private void savePosition() {
+    if (hasUnsavedPosition && !isClosed) {
+      store.savePosition(position);
+      hasUnsavedPosition = false;
+    }
+  }
+
+  /** Makes the position durable. Afterward, the log no longer writes to the store. */
   synchronized void close() {
-    isClosed = true;
-    store.savePosition(position);
-    store.force();
+    if (!isClosed) {
+      isClosed = true;
+      if (hasAdvanced) {
+        store.savePosition(position); // A failure of the store may have undone the last call.
+        store.force();
+      }
+    }
   }
 
   // ---- State. These methods never wait for a write.

@@ -229,7 +229,7 @@ abstract class NodeApi implements CommitService {
     joining.merge(config.channel(), 1, Integer::sum);
     return commands
         .request(new Command.JoinChannel(config), () -> joinEnded(config.channel()))
-        .thenAccept(reply -> {});
+        .thenAccept(reply -> followed.configured(config.channel()));
   }
 
   private void joinEnded(ChannelId channel) {

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ChannelLog}. Its thread takes turns between storing all blocks that have arrived,
- * and passing one block to the consumer. A consumer that is slow or fails therefore does not keep
- * the log from storing and serving blocks.
+ * Runs a {@link ChannelLog}. The log's thread stores the blocks that arrive, and starts a second
+ * thread whenever there are blocks for the consumer. A consumer that is slow or fails therefore
+ * does not keep the log from storing and serving blocks.
  */
 final class RunningLog implements ChannelLog {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -38,10 +38,16 @@ final class RunningLog implements ChannelLog {
   private final LogObstacles obstacles;
   private final Runnable onClosed;
   private final Semaphore work = new Semaphore(0);
-  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final Retry storing = new Retry(Cause.STORE);
+  private final Retry consuming = new Retry(Cause.CONSUMER);
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
   private volatile boolean isStopping;
   private volatile boolean shouldLeave;
-  private volatile @Nullable Thread thread;
+
+  /** Completes when the consumer's thread has ended, or has been abandoned. */
+  private volatile CompletableFuture<Void> consumed = CompletableFuture.completedFuture(null);
+
+  private volatile @Nullable Thread consumerThread;
 
   RunningLog(
       NodeApi node, LogWriter writer, LogReader reader, LogObstacles obstacles, Runnable onClosed) {
@@ -71,44 +77,52 @@ final class RunningLog implements ChannelLog {
 
   private void receive(ChainNews news) {
     writer.receive(news);
+    wake();
+  }
+
+  /** Has the log's thread look for work. */
+  void wake() {
     work.release();
   }
 
   private void run(Feed<ChainNews> news) {
-    thread = Thread.currentThread();
     try {
-      Retry storing = new Retry(Cause.STORE);
-      Retry consuming = new Retry(Cause.CONSUMER);
       while (!isStopping) {
         work.drainPermits();
         boolean isBusy = storing.attempt(this::store);
-        isBusy |= !isStopping && consuming.attempt(this::consume);
+        if (consumed.isDone() && consuming.isDue() && reader.hasNext()) {
+          startConsumer();
+        }
+        obstacles.check();
         if (!isBusy) {
-          obstacles.check();
           awaitWork();
         }
       }
     } finally {
-      finish(news);
+      isStopping = true;
+      news.close();
+      var ignored = consumed.whenComplete((done, failure) -> finish());
     }
   }
 
   private boolean store() {
-    long before = writer.height();
     writer.storeArrived();
-    if (writer.height() != before) {
-      obstacles.progressed();
-    }
     return false;
   }
 
-  private boolean consume() throws Exception {
-    obstacles.setConsuming(true);
-    try {
-      return reader.passNext();
-    } finally {
-      obstacles.setConsuming(false);
-    }
+  private void startConsumer() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    node.consumers.execute(() -> {
+      consumerThread = Thread.currentThread();
+      try {
+        while (!isStopping && consuming.attempt(reader::passNext)) {}
+      } finally {
+        consumerThread = null;
+        ended.complete(null);
+        wake();
+      }
+    });
+    consumed = ended;
   }
 
   private void awaitWork() {
@@ -119,15 +133,19 @@ final class RunningLog implements ChannelLog {
   private final class Retry {
     private final Cause cause;
     private boolean hasFailed;
-    private Deadline pause = Deadline.after(Duration.ZERO);
+    private volatile Deadline pause = Deadline.after(Duration.ZERO);
 
     Retry(Cause cause) {
       this.cause = cause;
     }
 
+    boolean isDue() {
+      return pause.remainingNanos() <= 0;
+    }
+
     /** Runs the step unless it must pause, and returns whether to run it again without waiting. */
     boolean attempt(Callable<Boolean> step) {
-      if (pause.remainingNanos() > 0) {
+      if (!isDue()) {
         return false;
       }
       try {
@@ -147,7 +165,7 @@ final class RunningLog implements ChannelLog {
 
     private String action() {
       return cause == Cause.STORE
-          ? "store block " + Long.toUnsignedString(writer.height())
+          ? "write to the store"
           : "pass block %s to the consumer".formatted(Long.toUnsignedString(writer.position()));
     }
   }
@@ -156,6 +174,9 @@ final class RunningLog implements ChannelLog {
   public void publish(long number, Bytes block) {
     Arguments.requirePresent("block", block);
     requireOpen();
+    if (!node.isInOrJoining(channel)) {
+      throw new UnknownChannelException(channel);
+    }
     if (number == 0) {
       throw new IllegalArgumentException("block 0 is the join block; number your blocks from 1");
     }
@@ -169,7 +190,7 @@ final class RunningLog implements ChannelLog {
     try {
       pushed = writer.publish(number, block);
     } finally {
-      work.release();
+      wake();
     }
     Await.uninterruptibly(pushed);
   }
@@ -178,7 +199,12 @@ final class RunningLog implements ChannelLog {
   public void awaitCopies(int peers, Duration timeout)
       throws InterruptedException, TimeoutException {
     requireOpen();
-    Await.peersWithBlock(node, channel, height() - 1, peers, timeout);
+    try {
+      Await.peersWithBlock(node, channel, height() - 1, peers, timeout);
+    } catch (UnknownChannelException left) {
+      requireOpen();
+      throw left;
+    }
   }
 
   private void requireOpen() {
@@ -200,20 +226,23 @@ final class RunningLog implements ChannelLog {
   /** Lets the thread end, without waiting for it. */
   void stop() {
     isStopping = true;
-    work.release();
+    wake();
   }
 
   @Override
   public void close() {
     shouldLeave = true;
     stop();
-    if (!Thread.currentThread().equals(thread)) {
-      Deadline.after(EventListeners.CALLBACK_TIMEOUT).awaitDone(left);
+    if (Thread.currentThread().equals(consumerThread)
+        || Deadline.after(EventListeners.CALLBACK_TIMEOUT).awaitDone(released)) {
+      return;
     }
+    EventListeners.warnOfAbandonedCallback(EventListeners.CALLBACK_TIMEOUT);
+    var ignored = consumed.completeAsync(() -> null, node.consumers); // The store may hang too.
+    Deadline.after(EventListeners.CALLBACK_TIMEOUT).awaitDone(released);
   }
 
-  private void finish(Feed<ChainNews> news) {
-    thread = null;
+  private void finish() {
     try {
       writer.close();
     } catch (RuntimeException failure) {
@@ -222,7 +251,6 @@ final class RunningLog implements ChannelLog {
           channel,
           CallbackFailure.printable(failure));
     } finally {
-      news.close();
       CompletionStage<Void> leaving =
           shouldLeave ? node.leaveChan(channel) : CompletableFuture.completedStage(null);
       var ignored = leaving.whenComplete((done, failure) -> release());
@@ -232,6 +260,6 @@ final class RunningLog implements ChannelLog {
   private void release() {
     node.ledgers.remove(channel);
     onClosed.run();
-    left.complete(null);
+    released.complete(null);
   }
 }

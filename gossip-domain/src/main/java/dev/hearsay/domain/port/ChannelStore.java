@@ -11,7 +11,8 @@ import dev.hearsay.domain.id.Bytes;
  * #read} concurrently. Any method may throw an unchecked exception, for example if the disk is
  * full. Changes that were not durable may then be lost, and the node makes them again.
  *
- * <p>Not promised: that the store has every block below its height.
+ * <p>Not promised: that the store has every block below its height. It must keep its last block,
+ * its latest configuration block, and the blocks from its position on.
  */
 public interface ChannelStore extends BlockReader {
 

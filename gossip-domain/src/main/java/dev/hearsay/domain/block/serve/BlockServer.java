@@ -27,6 +27,9 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
    */
   public void answerRange(
       ConnectionInfo from, boolean isFromOwnOrg, long nonce, RemoteStateRequest range, Now now) {
+    if (!isFromOwnOrg && context.delivered().isWithheld(range.first())) {
+      return; // An empty response would deny a block that the peer may get in a moment.
+    }
     BlockEncoding encoding = context.extension().encodingForRange(nonce);
     List<Long> numbers =
         StateTransfer.numbersOf(range).stream()

@@ -86,6 +86,11 @@ public final class DeliveredBlocks {
     return isBelow(number, lower(ledgerHeight, sharedBelow));
   }
 
+  /** Returns whether a block is in the ledger, but other organizations do not get it yet. */
+  public boolean isWithheld(long number) {
+    return isBelow(number, ledgerHeight) && !isShared(number);
+  }
+
   /** Returns the height below which every block was delivered, is in the ledger, or was skipped. */
   public long height() {
     return height;

@@ -112,12 +112,13 @@ class ChannelLogConfigurationTest {
 
     await().atMost(TIMEOUT).until(() -> colleague.height() == 4);
     assertWaits(other, "block 3");
-    assertWaits(log, "the configuration in block 2 is not in effect");
+    assertWaits(log, "block 2 is not in effect");
     assertThat(received).containsExactly(1L, 2L);
 
     a.joinChan(next);
 
-    await().atMost(TIMEOUT).until(() -> received.contains(3L));
+    // A peer that has denied the block would not be asked again for a minute.
+    await().atMost(Duration.ofSeconds(40)).until(() -> received.contains(3L));
     assertThat(log.waiting()).isEmpty();
   }
 

@@ -22,7 +22,6 @@ import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -33,10 +32,13 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -227,7 +229,7 @@ class ChannelLogTest {
     store.setFailing(true);
 
     assertThatThrownBy(() -> log.publish(1, chain.getFirst())).hasMessageContaining("No space");
-    assertWaits(log, "cannot store block 1");
+    assertWaits(log, "No space left");
     assertThat(writer.view().channel(CHANNEL).orElseThrow().provenHeight()).isEqualTo(1);
 
     store.setFailing(false);
@@ -401,9 +403,9 @@ class ChannelLogTest {
     assertReceives(chain);
   }
 
-  /** The application waits until the node has reported it for too many unread blocks. */
+  /** Far more blocks arrive than a subscription may hold. */
   @Test
-  void applicationThatWaitsLongerThanASubscriberMayStillGetsEveryBlock() throws Exception {
+  void consumerThatHangsDoesNotKeepTheLogFromStoring() {
     List<Bytes> chain = chain(300, "entry");
     NodeSettings fast = NodeSettings.defaults().faster(10);
     NodeSettings impatient =
@@ -413,29 +415,63 @@ class ChannelLogTest {
                   limits.unreadBlocks = new Load(5, 1 << 20);
                   limits.readerPatience = Duration.ofMillis(500);
                 }));
-    CompletableFuture<Void> farBehind = new CompletableFuture<>();
-    GossipService reader =
-        nodes.start(
-            "reader",
-            ORG,
-            impatient,
-            event -> {
-              if (event instanceof GossipEvent.Rejected rejected
-                  && rejected.source().startsWith("subscription")) {
-                farBehind.complete(null);
-              }
+    CompletableFuture<Void> database = new CompletableFuture<>();
+    GossipService reader = nodes.start("reader", ORG, impatient, event -> {});
+    ChannelLog log =
+        follow(
+            reader,
+            block -> {
+              database.join();
+              received.add(block);
             });
-    follow(
-        reader,
-        block -> {
-          farBehind.join();
-          received.add(block);
-        });
     publishAtA(chain);
-
     connectToA(reader);
 
+    await().atMost(TIMEOUT).until(() -> log.height() == chain.size() + 1);
+    assertWaits(log, "the consumer has not returned");
+
+    database.complete(null);
     assertReceives(chain);
+  }
+
+  @Test
+  void writerMayStartAtTheBlockThatItHasNamed() {
+    List<Bytes> chain = chain(11, "entry");
+    ChannelLog log = follow(nodes.start("a", ORG), GapPolicy.startAt(10));
+
+    log.publish(10, chain.get(9));
+    log.publish(11, chain.get(10));
+
+    assertReceives(chain.subList(9, 11));
+  }
+
+  @Test
+  void firstBlockThatWasNamedByMistakeCanBeLowered() {
+    List<Bytes> chain = chain(3, "entry");
+    ChannelStore store = storeWith(chain, 1);
+    store.savePosition(1);
+    GossipService node = nodes.start("a", ORG);
+    node.follow(config, store, (number, block) -> {}, GapPolicy.startAt(1_000)).close();
+
+    node.follow(config, store, (number, block) -> received.add(block), GapPolicy.startAt(2));
+
+    assertReceives(chain.subList(1, 3));
+  }
+
+  @Test
+  void storeWithoutItsLastBlockIsRefused() {
+    ChannelStore intact = storeWith(chain(1, "entry"), 1);
+    InvocationHandler withoutBlocks =
+        (proxy, method, arguments) ->
+            method.getName().equals("read") ? Optional.empty() : method.invoke(intact, arguments);
+    ChannelStore pruned =
+        (ChannelStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ChannelStore.class}, withoutBlocks);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> follow(nodes.start("a", ORG), pruned))
+        .withMessageContaining("lacks its last block");
   }
 
   /** The only peer that the restarted writer finds is empty, so no height could guide it. */

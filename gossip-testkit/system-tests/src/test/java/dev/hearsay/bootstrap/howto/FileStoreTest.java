@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.id.Bytes;
@@ -44,6 +45,24 @@ class FileStoreTest extends ChannelStoreContract {
       Files.write(file, Arrays.copyOf(both, length));
 
       assertThat(open().height()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void flippedBitIsAnErrorAndCutsNothingOff() throws IOException {
+    Path file = directory.resolve("store");
+    ChannelStore store = open();
+    store.append(1, Bytes.utf8("first"));
+    store.append(2, Bytes.utf8("second"));
+    byte[] intact = Files.readAllBytes(file);
+
+    for (int index = 0; index < intact.length; index++) {
+      byte[] damaged = intact.clone();
+      damaged[index] ^= 0x10;
+      Files.write(file, damaged);
+
+      assertThatThrownBy(this::open).hasMessageContaining("damaged");
+      assertThat(file).hasBinaryContent(damaged);
     }
   }
 }
