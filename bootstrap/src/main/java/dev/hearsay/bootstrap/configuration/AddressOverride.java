@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.configuration;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Invalid;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Valid;
+import dev.hearsay.crypto.msp.BoundedYaml;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,16 +3,19 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.cli.support.HomeDirectory;
 import dev.hearsay.domain.limit.PrintableText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -117,6 +120,37 @@ final class ConfigValues {
   /** Returns whether {@code key} is set by an environment variable. */
   boolean isVariable(Key<?> key) {
     return entry(key).filter(ConfigEntry::isVariable).isPresent();
+  }
+
+  /** Returns whether a key has its default value, even if Fabric's sample file spells it out. */
+  boolean hasDefault(Key<?> key) {
+    return get(key).equals(key.fallback());
+  }
+
+  /** Says for an error message what a duration is, under the name by which it was set. */
+  String describe(Key<Duration> key) {
+    return "%s is %s"
+        .formatted(
+            entry(key).map(ConfigEntry::name).orElse(key.path()), GoDuration.format(get(key)));
+  }
+
+  /** Returns the first configured key without which {@code reader} accepts the values. */
+  Optional<Key<?>> keyThatFails(Consumer<ConfigValues> reader) {
+    return catalog.all().stream()
+        .filter(key -> entry(key).isPresent() && isAcceptedWithout(key, reader))
+        .findFirst();
+  }
+
+  private boolean isAcceptedWithout(Key<?> key, Consumer<ConfigValues> reader) {
+    ConfigEntry removed = entries.remove(key.folded());
+    try {
+      reader.accept(this);
+      return true;
+    } catch (IllegalArgumentException | ArithmeticException | SetupException refused) {
+      return false;
+    } finally {
+      entries.put(key.folded(), removed);
+    }
   }
 
   private static <T> T parse(Key<T> key, ConfigEntry entry) {

@@ -33,9 +33,11 @@ final class GossipSection {
   private static final Duration DIAL_QUEUE_TIME = Duration.ofMinutes(1);
 
   private final ConfigValues values;
+  private final PullTimes pullTimes;
 
   GossipSection(ConfigValues values) {
     this.values = values;
+    this.pullTimes = PullTimes.read(values);
   }
 
   NodeSettings read() {
@@ -76,10 +78,18 @@ final class GossipSection {
         });
   }
 
+  /** Neither value yields, because this node or its peers would then look dead. */
   private Duration aliveExpiration() {
-    return values
-        .find(PeerKeys.ALIVE_EXPIRATION)
-        .orElseGet(() -> values.get(PeerKeys.ALIVE_INTERVAL).multipliedBy(5));
+    Duration interval = values.get(PeerKeys.ALIVE_INTERVAL);
+    Duration timeout = values.find(PeerKeys.ALIVE_EXPIRATION).orElse(interval.multipliedBy(5));
+    if (timeout.compareTo(interval) <= 0) {
+      throw values.invalid(
+          PeerKeys.ALIVE_EXPIRATION,
+          "members would look dead between two heartbeats, because "
+              + values.describe(PeerKeys.ALIVE_INTERVAL),
+          "use a longer time than that, or remove the setting");
+    }
+    return timeout;
   }
 
   private Duration reconnectInterval() {
@@ -87,7 +97,7 @@ final class GossipSection {
   }
 
   private Duration pullInterval() {
-    return values.get(PeerKeys.PULL_INTERVAL);
+    return pullTimes.interval();
   }
 
   private ConnectionSettings connections() {
@@ -144,24 +154,11 @@ final class GossipSection {
     return defaults.with(settings -> {
       settings.pullInterval = pullInterval();
       settings.pullPeerNum = values.get(PeerKeys.PULL_PEERS);
-      settings.digestWaitTime = values.get(PeerKeys.DIGEST_WAIT);
-      settings.requestWaitTime = requestWait();
-      settings.responseWaitTime = values.get(PeerKeys.RESPONSE_WAIT);
+      settings.digestWaitTime = pullTimes.digestWait();
+      settings.requestWaitTime = pullTimes.requestWait();
+      settings.responseWaitTime = pullTimes.responseWait();
       settings.earlyRoundGap = shorter(settings.earlyRoundGap, earlyRoundGap);
     });
-  }
-
-  /**
-   * Returns the request wait time. The sample configurations of Fabric 1.0 and 1.1 set it equal to
-   * the digest wait time. A peer sends its pull requests only after the digest wait time has
-   * elapsed, so with those settings, the requests would arrive too late. If the two times are
-   * equal, this method therefore returns 1.5 times the digest wait time, which is the ratio in
-   * later Fabric versions.
-   */
-  private Duration requestWait() {
-    Duration digestWait = values.get(PeerKeys.DIGEST_WAIT);
-    Duration requestWait = values.get(PeerKeys.REQUEST_WAIT);
-    return requestWait.equals(digestWait) ? digestWait.multipliedBy(3).dividedBy(2) : requestWait;
   }
 
   private ChannelSettings channels() {
@@ -200,7 +197,7 @@ final class GossipSection {
           settings.store =
               new BlockSettings.Store(
                   values.get(PeerKeys.BLOCK_STORE_BYTES),
-                  pullInterval().multipliedBy(100),
+                  pullInterval().multipliedBy(PullTimes.INTERVALS_PER_TTL),
                   values.get(PeerKeys.MAX_BLOCK_COUNT));
         });
   }

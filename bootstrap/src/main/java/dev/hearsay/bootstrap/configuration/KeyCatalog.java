@@ -48,6 +48,9 @@ final class KeyCatalog {
   private static final List<String> UNUSED =
       List.of(
           "peer.tls.serverhostoverride",
+          // Microfab writes these keys, and Fabric ignores them.
+          "peer.tls.clientRootCAs.file",
+          "operations.tls.clientRootCAs.file",
           "metrics.enabled",
           "metrics.reporter",
           "metrics.interval",

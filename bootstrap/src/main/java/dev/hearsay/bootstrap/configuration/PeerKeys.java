@@ -59,7 +59,7 @@ final class PeerKeys {
   static final Key<String> TLS_KEY = text("peer.tls.key.file", "");
   static final Key<String> TLS_ROOT_CERT = text("peer.tls.rootcert.file", "");
   static final Key<Boolean> TLS_CLIENT_AUTH = bool("peer.tls.clientAuthRequired", false);
-  static final Key<List<String>> TLS_CLIENT_ROOTS = texts("peer.tls.clientRootCAs.files");
+  static final Key<List<String>> TLS_CLIENT_ROOTS = paths("peer.tls.clientRootCAs.files");
   static final Key<String> TLS_CLIENT_CERT = text("peer.tls.clientCert.file", "");
   static final Key<String> TLS_CLIENT_KEY = text("peer.tls.clientKey.file", "");
 
@@ -97,7 +97,7 @@ final class PeerKeys {
   static final Key<Boolean> OPERATIONS_TLS_CLIENT_AUTH =
       bool("operations.tls.clientAuthRequired", false);
   static final Key<List<String>> OPERATIONS_TLS_CLIENT_ROOTS =
-      texts("operations.tls.clientRootCAs.files");
+      paths("operations.tls.clientRootCAs.files");
 
   /**
    * Enables metrics and sets the address on which they are served. Fabric does not have this key.
@@ -112,7 +112,7 @@ final class PeerKeys {
       text("hearsay.transientStore", AdapterNames.DEFAULTS.transientStore());
 
   /** The plugins that receive the node's events, in addition to any other configured metrics. */
-  static final Key<List<String>> METRICS = texts("hearsay.metrics");
+  static final Key<List<String>> METRICS = key("hearsay.metrics", ValueParser.NAMES, List.of());
 
   static final Key<String> SIGNATURE_PROVIDER = text("hearsay.signatureProvider", "auto");
 
@@ -277,8 +277,8 @@ final class PeerKeys {
     return key(path, ValueParser.TEXT, fallback);
   }
 
-  private static Key<List<String>> texts(String path) {
-    return key(path, ValueParser.TEXTS, List.of());
+  private static Key<List<String>> paths(String path) {
+    return key(path, ValueParser.PATHS, List.of());
   }
 
   private static Key<Boolean> bool(String path, boolean fallback) {

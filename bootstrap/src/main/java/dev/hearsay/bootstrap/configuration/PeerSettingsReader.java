@@ -9,6 +9,7 @@ import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.configuration.PeerSettings.PrivateData;
+import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcSettings;
 import java.nio.file.Files;
@@ -51,8 +52,14 @@ public final class PeerSettingsReader {
     try {
       return settings(values);
     } catch (IllegalArgumentException outOfRange) {
-      throw new SetupException(
-          "%s: %s; correct or remove it".formatted(file, outOfRange.getMessage()), outOfRange);
+      // The message is about a derived setting, which the operator has not written.
+      String reason = GoDuration.formatAllIn(String.valueOf(outOfRange.getMessage()));
+      throw values
+          .keyThatFails(this::settings)
+          .map(key -> values.invalid(key, "with this value, " + reason, "correct or remove it"))
+          .orElseGet(() ->
+              new SetupException(
+                  "%s: %s; correct or remove it".formatted(file, reason), outOfRange));
     }
   }
 

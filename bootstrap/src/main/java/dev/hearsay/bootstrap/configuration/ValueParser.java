@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +38,12 @@ interface ValueParser<T> {
 
   /** Matches a decimal number. Helm writes large integers in the form {@code 2.147483648e+09}. */
   Pattern NUMBER = Pattern.compile("[+-]?\\d{1,50}(\\.\\d{1,50})?([eE][+-]?\\d{1,2})?");
+
+  /**
+   * Matches an address or a name between the spaces, commas, quotation marks and brackets that
+   * Compose files leave in a variable. The brackets of an IPv6 address belong to the address.
+   */
+  Pattern LIST_ITEM = Pattern.compile("\\[[^\\s,\"'\\[\\]]++]:\\d++|[^\\s,\"'\\[\\]]++");
 
   /** Any string, with surrounding whitespace removed. */
   ValueParser<String> TEXT = ValueParser::text;
@@ -65,10 +72,13 @@ interface ValueParser<T> {
   /** A dialable {@code host:port}, or {@link Endpoint#NONE}. */
   ValueParser<Endpoint> ENDPOINT = ValueParser::endpoint;
 
-  /** Strings, given as a list or separated by spaces. */
-  ValueParser<List<String>> TEXTS = raw -> new Valid<>(texts(raw));
+  /** Paths, given as a list or separated by spaces. Any other character is a part of a path. */
+  ValueParser<List<String>> PATHS = raw -> new Valid<>(texts(raw));
 
-  /** Dialable endpoints, given as a list or separated by spaces. */
+  /** Names, given as a list, or as {@linkplain #LIST_ITEM text that looks like one}. */
+  ValueParser<List<String>> NAMES = raw -> new Valid<>(items(raw));
+
+  /** Dialable endpoints, given like {@link #NAMES}. */
   ValueParser<List<Endpoint>> ENDPOINTS = ValueParser::endpoints;
 
   /** Parses {@code raw}. */
@@ -156,7 +166,7 @@ interface ValueParser<T> {
 
   private static Result<List<Endpoint>> endpoints(Object raw) {
     List<Endpoint> endpoints = new ArrayList<>();
-    for (String text : texts(raw)) {
+    for (String text : items(raw)) {
       switch (endpoint(text)) {
         case Valid<Endpoint>(Endpoint endpoint) -> endpoints.add(endpoint);
         case Invalid<Endpoint>(String reason, String remedy) -> {
@@ -165,6 +175,13 @@ interface ValueParser<T> {
       }
     }
     return new Valid<>(List.copyOf(endpoints));
+  }
+
+  private static List<String> items(Object raw) {
+    return texts(raw).stream()
+        .flatMap(text -> LIST_ITEM.matcher(text).results())
+        .map(MatchResult::group)
+        .toList();
   }
 
   private static List<String> texts(Object raw) {

@@ -233,9 +233,9 @@ class ConfigurationErrorsTest extends ConfigFixture {
   @Test
   void contradictoryTimeoutsAreReported() {
     assertThat(config.errorOf("peer: {gossip: {aliveExpirationTimeout: 1s}}"))
-        .startsWith(config.path() + ": aliveExpirationTimeout")
-        .contains("aliveTimeInterval")
-        .endsWith("correct or remove it");
+        .startsWith(config.path() + ": peer.gossip.aliveExpirationTimeout is '1s'")
+        .contains("peer.gossip.aliveTimeInterval is 5s")
+        .endsWith("remove the setting");
   }
 
   @Test

@@ -19,6 +19,10 @@ public final class GoDuration {
       Pattern.compile("(\\d{1,18}(?:\\.\\d{0,9})?|\\.\\d{1,9})(ns|us|µs|μs|ms|s|m|h)");
   private static final Pattern WHOLE = Pattern.compile("\\+?(?:" + PART.pattern() + "){1,7}");
 
+  private static final Pattern JAVA_DURATION =
+      Pattern.compile(
+          "\\bPT(?=\\d)(\\d{1,12}H)?(\\d{1,2}M)?(\\d{1,2}(\\.\\d{1,9})?S)?(?<=[HMS])\\b");
+
   private static final Map<String, Long> NANOS =
       Map.of(
           "ns", 1L,
@@ -51,6 +55,22 @@ public final class GoDuration {
     return nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0
         ? Optional.empty()
         : Optional.of(Duration.ofNanos(nanos.longValue()));
+  }
+
+  /** Formats a duration so that {@link #parse} reads it, such as {@code 1.5s}. */
+  public static String format(Duration duration) {
+    return new BigDecimal(duration.getSeconds())
+            .add(BigDecimal.valueOf(duration.getNano(), 9))
+            .stripTrailingZeros()
+            .toPlainString()
+        + "s";
+  }
+
+  /** Rewrites the durations that Java has written into a message, such as {@code PT2S}. */
+  public static String formatAllIn(String message) {
+    return JAVA_DURATION
+        .matcher(message)
+        .replaceAll(found -> format(Duration.parse(found.group())));
   }
 
   private static BigDecimal nanos(String number, String unit) {
