@@ -128,7 +128,7 @@ record ClientChannels(
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(endpoint.text()).nameResolverFactory(resolver.factory());
     if (tls == null) {
-      builder.usePlaintext();
+      builder.usePlaintext().intercept(new PlaintextHint());
     } else {
       builder.negotiationType(NegotiationType.TLS).sslContext(withServerName(tls, endpoint));
     }

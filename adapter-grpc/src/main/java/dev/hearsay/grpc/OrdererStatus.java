@@ -34,7 +34,8 @@ final class OrdererStatus {
       case FORBIDDEN ->
           "FORBIDDEN: this node may not read channel %s: its organization is not a member, its"
                   .formatted(request.channel())
-              + " certificate has expired or been revoked, or the channel is in maintenance mode";
+              + " certificate has expired or been revoked, it does not satisfy the channel's"
+              + " Readers policy, or the channel is in maintenance mode";
       case NOT_FOUND ->
           "NOT_FOUND: the orderer does not have channel "
               + request.channel()

@@ -38,7 +38,7 @@ public record Stall(
     BLOCK_TOO_LARGE,
     /** Later blocks exist, but no source supplies the next one. */
     BLOCK_MISSING,
-    /** The node is a leader, but no orderer sends it blocks. */
+    /** The node is set to fetch blocks, but neither an orderer nor a leader sends it any. */
     NO_ORDERER,
     /** The node is not a leader, and none of its peers is in the channel. */
     NO_PEERS

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** A formatter that describes connection failures, especially TLS failures, for the log. */
 public final class FailureText {
 
+  /** Describes a server that has ended a plaintext connection without speaking the protocol. */
+  public static final String MAY_EXPECT_TLS =
+      "the other side may use TLS, but peer.tls.enabled is false on this node";
+
   /** Describes a TLS handshake that did not finish in time on an open connection. */
   public static final String HANDSHAKE_TIMEOUT =
       "TCP connected, but the TLS handshake timed out; the other side may be overloaded or paused,"

@@ -36,6 +36,13 @@ record Finding(Problem problem, String evidence, String remedy) {
 
   /** Returns a finding about a failure to connect, with a remedy that fits the reported detail. */
   static Finding unconnected(Problem problem, Endpoint server, String detail) {
+    if (detail.contains(FailureText.MAY_EXPECT_TLS)) {
+      return new Finding(
+          problem,
+          server + ": " + detail,
+          "Set `peer.tls.enabled` to `true` if the other side uses TLS. Otherwise, check the"
+              + " address.");
+    }
     boolean isStalled = detail.contains(FailureText.HANDSHAKE_TIMEOUT);
     return new Finding(
         problem, server + ": " + detail, isStalled ? HANDSHAKE_TIMEOUT_REMEDY : problem.remedy());

@@ -217,6 +217,14 @@ final class OrdererChecks {
   /** Checks that the node would receive and accept blocks if it were a leader. */
   private Optional<Finding> check(JoinBlock channel, Optional<Running> running)
       throws InterruptedException {
+    if (orderersOf(channel).isEmpty()) {
+      return Optional.of(
+          new Finding(
+              Problem.ORDERERS_UNREACHABLE,
+              "channel %s: its configuration has no orderer's address".formatted(channel.channel()),
+              "Add the orderers' addresses to the channel configuration, or set"
+                  + " `peer.gossip.orgLeader` and `peer.gossip.useLeaderElection` to `false`."));
+    }
     LedgerInfo end = startingPoint(channel, running);
     List<Optional<Finding>> all =
         askUntil(channel, orderer -> check(orderer, channel, end), Optional::isEmpty);

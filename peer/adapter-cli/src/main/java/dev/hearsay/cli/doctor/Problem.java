@@ -75,11 +75,11 @@ enum Problem {
   ORDERERS_REFUSE(
       "While this node is the leader, it cannot fetch blocks from the orderers for itself or its"
           + " organization.",
-      "For `FORBIDDEN`, renew the node's certificate or add its organization to the channel. For"
-          + " `BAD_REQUEST`, correct the machine's clock and make sure that no proxy terminates"
-          + " TLS. For `NOT_FOUND`, use orderers that serve this channel. If the orderers have"
-          + " lost blocks that the node has, see \"Restored or re-created channels\" in the"
-          + " operations guide."),
+      "For `FORBIDDEN`, renew the node's certificate, or add its organization to the channel and"
+          + " its role to the Readers policy. For `BAD_REQUEST`, correct the machine's clock and"
+          + " make sure that no proxy terminates TLS. For `NOT_FOUND`, use orderers that serve this"
+          + " channel. If the orderers have lost blocks that the node has, see \"Restored or"
+          + " re-created channels\" in the operations guide."),
   BLOCKS_REJECTED(
       "The node rejects every block from the orderers, so its ledger stalls.",
       "Start the node with the latest configuration block, which you can download by number with"

@@ -55,7 +55,8 @@ import org.slf4j.LoggerFactory;
  * and {@link MapRoutes} serve the node's state. The server adds these routes:
  *
  * <pre>
- * GET    /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5}
+ * GET    /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5},
+ *                                or {"error": "…"} with status 409 if the channel is suspended
  * POST   /channels/NAME/blocks   takes a serialized block; returns {}, or {"error": "…"} with
  *                                status 409, or with 412 if the block does not continue the
  *                                chain (read the ledger again)
@@ -224,7 +225,13 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private void sendLedger(HttpExchange exchange, ChannelId channel) throws IOException {
-    Optional<LedgerInfo> ledger = peer.ledger(channel);
+    Optional<LedgerInfo> ledger;
+    try {
+      ledger = peer.ledger(channel);
+    } catch (IllegalStateException suspended) {
+      sendError(exchange, HTTP_CONFLICT, String.valueOf(suspended.getMessage()));
+      return;
+    }
     if (ledger.isEmpty()) {
       sendError(exchange, HTTP_NOT_FOUND, notJoined(channel));
       return;

@@ -25,6 +25,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -392,6 +393,16 @@ public final class ChannelLifecycle {
         .flatMap(ChannelRun::candidate)
         .filter(candidate -> !candidate.isDefeated())
         .isPresent();
+  }
+
+  /** Returns whether this node is a static leader, or takes part in elections. */
+  public boolean isSetToFetch() {
+    return Optional.ofNullable(run).filter(ChannelRun::isSetToFetch).isPresent();
+  }
+
+  /** Returns whether this node has stepped down as the leader, and has reached no orderer since. */
+  public boolean hasGivenUp(Now now) {
+    return Optional.ofNullable(run).filter(current -> current.hasGivenUp(now)).isPresent();
   }
 
   /** Returns why a starting node does not count as level with the orderers yet, if it does not. */

@@ -19,6 +19,8 @@ import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -52,6 +54,10 @@ final class ChannelRun {
 
   private volatile @Nullable ChannelCandidate candidate;
   private volatile @Nullable ChannelDelivery delivery;
+
+  /** Whether this node's last leadership has ended because no orderer was reachable. */
+  private volatile boolean hasSteppedDown;
+
   private volatile @Nullable CatchUp catchUp;
   private volatile @Nullable OrdererHeight ordererHeight;
   private volatile @Nullable Backfill backfill;
@@ -164,6 +170,7 @@ final class ChannelRun {
         new ChannelDelivery.Supervisor() {
           @Override
           public void ended() {
+            hasSteppedDown = true;
             delivery = null;
             gaveUp.run();
           }
@@ -176,6 +183,9 @@ final class ChannelRun {
   }
 
   private void resign() {
+    if (delivery != null) {
+      hasSteppedDown = false; // Another peer has taken over from a leader that had not given up.
+    }
     delivery().ifPresent(ChannelDelivery::stop);
     delivery = null;
   }
@@ -248,6 +258,24 @@ final class ChannelRun {
 
   Optional<ChannelDelivery> delivery() {
     return Optional.ofNullable(delivery);
+  }
+
+  boolean isSetToFetch() {
+    return by.delivery().leadership() != DeliveryClientSettings.Leadership.NONE;
+  }
+
+  /**
+   * Returns whether this node has stepped down for lack of an orderer, and has not reached one
+   * since. An orderer sends nothing on an idle channel, so only a connection that has outlasted the
+   * connect timeout shows that it is back.
+   */
+  boolean hasGivenUp(Now now) {
+    Duration proof = by.delivery().patience().connectTimeout().plusSeconds(1);
+    return hasSteppedDown
+        && delivery()
+            .map(ChannelDelivery::view)
+            .filter(view -> view.blocks() > 0 || now.wall().isAfter(view.lastBlock().plus(proof)))
+            .isEmpty();
   }
 
   Optional<CatchUp> catchUp() {

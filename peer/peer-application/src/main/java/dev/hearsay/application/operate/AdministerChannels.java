@@ -4,6 +4,7 @@ package dev.hearsay.application.operate;
 
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.ChannelParticipation;
@@ -42,6 +43,11 @@ public record AdministerChannels(
   private Optional<LedgerInfo> ledger(GossipService service, ChannelId channel) {
     // The node may leave the channel at any moment, so its view is read only once.
     Optional<ChannelView> view = service.view().channel(channel);
+    Optional<Throwable> failure = channels.find(channel).flatMap(ChannelLifecycle::failure);
+    if (view.isEmpty() && failure.isPresent()) {
+      throw new IllegalStateException(
+          "channel '%s' is stalled: %s".formatted(channel, failure.get().getMessage()));
+    }
     return channels
         .find(channel)
         .filter(ignored -> view.isPresent())

@@ -12,7 +12,11 @@ import java.util.Optional;
 /** The driving port through which an operator manages a peer's channels. Thread-safe. */
 public interface PeerAdministration {
 
-  /** Returns the state of a channel's ledger, or empty if the node has not joined the channel. */
+  /**
+   * Returns the state of a channel's ledger, or empty if the node has not joined the channel.
+   *
+   * @throws IllegalStateException if a failure, such as a full disk, has suspended the channel
+   */
   Optional<LedgerInfo> ledger(ChannelId channel);
 
   /**

@@ -114,7 +114,7 @@ public final class ReadinessMonitor implements InlineListener {
 
     /** Returns what a starting node still has to wait for. */
     Optional<String> problem(NodeView node, Now now) {
-      if (!channel.committer().hasOrderers()) {
+      if (!channel.committer().hasOrderers() && !channel.isSetToFetch()) {
         return Optional.empty();
       }
       // These are read before the lag, so that a first block cannot slip in between.
@@ -133,6 +133,9 @@ public final class ReadinessMonitor implements InlineListener {
      * connect timeout is enough.
      */
     private Optional<String> unreached(NodeView node, Now now) {
+      if (!channel.committer().hasOrderers()) {
+        return Optional.of("has no orderer to try");
+      }
       DeliveryView delivery = channel.delivery().orElse(null);
       if (delivery == null || !delivery.isConnected()) {
         disconnectedNanos = now.elapsedNanos();

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,14 +62,21 @@ public final class StallDetector implements InlineListener {
       "; increase the heap: a block from an orderer is limited to 25% of the heap, and to 100 MiB";
 
   private final AtomicLong oversizedMessages = new AtomicLong();
+
+  /** The channels in which this node, as a standby, is connected to an orderer. */
+  private final Set<ChannelId> watching = ConcurrentHashMap.newKeySet();
+
   private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
   private volatile List<Stall> stalls = List.of();
 
   @Override
   public void on(GossipEvent event) {
-    if (event instanceof GossipEvent.Rejected rejected
-        && rejected.reason() == Rejection.OVERSIZED_MESSAGE) {
-      oversizedMessages.incrementAndGet();
+    switch (event) {
+      case GossipEvent.Rejected rejected when rejected.reason() == Rejection.OVERSIZED_MESSAGE ->
+          oversizedMessages.incrementAndGet();
+      case GossipEvent.WatchingOrderer watch when watch.watching() -> watching.add(watch.channel());
+      case GossipEvent.WatchingOrderer watch -> watching.remove(watch.channel());
+      default -> {}
     }
   }
 
@@ -146,7 +154,7 @@ public final class StallDetector implements InlineListener {
       if (height != before || !isBelow(height, higher(heights.proven(), heights.highestClaim()))) {
         oversizedBefore = oversizedMessages.get();
       }
-      Optional<Stall> obstacle = obstacle(heights, node);
+      Optional<Stall> obstacle = obstacle(heights, node, now);
       if (height != before || obstacle.isEmpty()) {
         healthyNanos = now.elapsedNanos();
       }
@@ -217,26 +225,48 @@ public final class StallDetector implements InlineListener {
           : Optional.empty();
     }
 
-    /**
-     * Returns a condition that keeps blocks from arriving, but often clears by itself. A channel
-     * without orderers needs no source, because its blocks are published by hand. A node that is
-     * all alone is not stalled either, because the first node of a network must be able to become
-     * ready.
-     */
-    private Optional<Stall> obstacle(Heights heights, NodeView node) {
+    /** Returns a condition that keeps blocks from arriving, but often clears by itself. */
+    private Optional<Stall> obstacle(Heights heights, NodeView node, Now now) {
+      if (channel.isSetToFetch()) {
+        return obstacleOfFetcher(heights, now);
+      }
+      // Without orderers, blocks are published by hand. A node that is all alone is not stalled
+      // either, because the first node of a network must be able to become ready.
+      return channel.committer().hasOrderers()
+              && heights.claims().isEmpty()
+              && !node.alive().isEmpty()
+          ? stall(
+              Cause.NO_PEERS,
+              "none of the node's peers is in it, and the node is not a leader; join another peer"
+                  + " to it, or set peer.gossip.useLeaderElection to true")
+          : Optional.empty();
+    }
+
+    /** A node that may lead needs an orderer, or a live peer that has won the election. */
+    private Optional<Stall> obstacleOfFetcher(Heights heights, Now now) {
       if (!channel.committer().hasOrderers()) {
+        return stall(
+            Cause.NO_ORDERER,
+            "its configuration has no orderer's address; add one, or set peer.gossip.orgLeader and"
+                + " peer.gossip.useLeaderElection to false");
+      }
+      Optional<DeliveryView> delivery = channel.delivery();
+      if (delivery.isPresent() && !delivery.get().problem().isEmpty()) {
+        return ordererStall(Cause.NO_ORDERER, delivery.get().problem(), /* advice= */ "");
+      }
+      boolean followsLeader = !channel.isCandidate() && !heights.claims().isEmpty();
+      if (delivery.isEmpty() && (followsLeader || watching.contains(heights.channel()))) {
         return Optional.empty();
       }
-      Optional<String> ordererProblem = channel.delivery().map(DeliveryView::problem);
-      if (ordererProblem.isEmpty() && heights.claims().isEmpty() && !node.alive().isEmpty()) {
+      if (channel.hasGivenUp(now)) {
         return stall(
-            Cause.NO_PEERS,
-            "none of the node's peers is in it, and the node is not a leader; join another peer to"
-                + " it, or set peer.gossip.useLeaderElection to true");
+            Cause.NO_ORDERER,
+            "the node has stepped down as the leader because no orderer was reachable, and no peer"
+                + " has taken over");
       }
-      return ordererProblem
-          .filter(problem -> !problem.isEmpty())
-          .flatMap(problem -> ordererStall(Cause.NO_ORDERER, problem, /* advice= */ ""));
+      return delivery.isEmpty()
+          ? stall(Cause.NO_ORDERER, "no leader has been elected")
+          : Optional.empty();
     }
 
     /** The problem may quote the orderer, or a proxy in front of it. */

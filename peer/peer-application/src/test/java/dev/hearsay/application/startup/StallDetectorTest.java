@@ -10,6 +10,8 @@ import dev.hearsay.application.commit.NoLedger;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.delivery.Stall.Cause;
 import dev.hearsay.domain.event.DeliveryEnd;
@@ -17,12 +19,17 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.time.Now;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests when a channel counts as stalled, and when it stops being stalled. */
@@ -245,5 +252,76 @@ class StallDetectorTest extends ChannelFixture {
 
     store = channel -> new NoLedger("not mounted");
     assertThat(observe(join(CHAIN, 0))).containsExactly(Cause.CANNOT_STORE);
+  }
+
+  /** Every way in which a node that is set to fetch blocks can have no source. */
+  @ParameterizedTest
+  @CsvSource({
+    "STATIC, unreachable, false",
+    "STATIC, unreachable, true",
+    "STATIC, unlisted, false",
+    "STATIC, unlisted, true",
+    "ELECTED, unreachable, false",
+    "ELECTED, unreachable, true",
+    "ELECTED, unlisted, false",
+    "ELECTED, unlisted, true"
+  })
+  void fetchingNodeWithoutASourceStaysStalled(Leadership mode, String orderers, boolean hasPeer) {
+    leadership = mode;
+    giveUpAfter(Duration.ofSeconds(5));
+    orderer.isUnreachable = true;
+    format = orderers.equals("unlisted") ? withoutOrderers(format) : format;
+    if (hasPeer) {
+      claim("peer", 1);
+    }
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(2 * GRACE, channel);
+
+    for (int second = 0; second < 600; second++) {
+      assertThat(after(1, channel)).as("second %s", second).containsExactly(Cause.NO_ORDERER);
+    }
+  }
+
+  @Test
+  void leaderThatHasSteppedDownRecoversWithItsOrderer() {
+    leadership = Leadership.ELECTED;
+    giveUpAfter(Duration.ofSeconds(5));
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(after(2 * GRACE, channel)).containsExactly(Cause.NO_ORDERER);
+
+    orderer.isUnreachable = false;
+
+    assertThat(after(100, channel)).isEmpty();
+    assertThat(after(600, channel)).isEmpty();
+  }
+
+  @Test
+  void nodeThatNeverFetchesNeedsNoOrderer() {
+    format = withoutOrderers(format);
+    gossip.outsiders.add("outsider");
+
+    assertThat(after(600, join(CHAIN, 0))).isEmpty();
+  }
+
+  private void giveUpAfter(Duration time) {
+    delivery =
+        new DeliverySettings(
+            delivery.firstPause(),
+            delivery.longestPause(),
+            delivery.connectTimeout(),
+            time,
+            delivery.lagTimeout());
+  }
+
+  private static BlockFormat withoutOrderers(BlockFormat format) {
+    InvocationHandler handler =
+        (proxy, method, arguments) ->
+            method.getName().equals("orderingService")
+                ? Optional.of(new OrderingService("etcdraft", List.of()))
+                : method.invoke(format, arguments);
+    return (BlockFormat)
+        Proxy.newProxyInstance(
+            BlockFormat.class.getClassLoader(), new Class<?>[] {BlockFormat.class}, handler);
   }
 }
