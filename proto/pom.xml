@@ -22,6 +22,24 @@
     <module.name>gossip.proto</module.name>
   </properties>
 
+  <dependencyManagement>
+    <!-- Dependabot does not read a plugin's configuration, so the code generators are also listed here. -->
+    <dependencies>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protoc</artifactId>
+        <version>${protobuf.version}</version>
+        <type>pom</type>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>protoc-gen-grpc-java</artifactId>
+        <version>${grpc.version}</version>
+        <type>pom</type>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

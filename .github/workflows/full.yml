@@ -29,7 +29,7 @@ jobs:
       - run: mvn -B -Pfull --fail-at-end verify
       - name: Keep the output of the tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-output
           path: |
