@@ -29,6 +29,10 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>

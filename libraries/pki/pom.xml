@@ -14,7 +14,7 @@
 
   <artifactId>gossip-pki</artifactId>
   <name>Hearsay :: gossip-pki</name>
-  <description>Certificates, keys, and TLS files, using only the JDK</description>
+  <description>Certificates, keys, and TLS files, with the JDK's cryptography</description>
 
   <properties>
     <module.name>gossip.pki</module.name>
@@ -24,6 +24,10 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-domain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
     </dependency>
     <dependency>
       <!-- Issues the certificates for tests. -->

@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,8 +14,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -441,9 +438,7 @@ public final class ImageFiles {
             nativeLibrary(Path.of(each.getName()).getFileName(), content);
           } else {
             to.putNextEntry(entry(each.getName(), each));
-            byte[] bytes = content.readAllBytes();
-            String name = each.getName();
-            to.write(name.endsWith(".class") ? new ClassStripper(name, bytes).strip() : bytes);
+            content.transferTo(to);
           }
         }
       }
@@ -589,7 +584,7 @@ public final class ImageFiles {
         Java runtime and system files
         %1$s
 
-        The JARs in this image omit unused classes, debug information and signatures.
+        The JARs in this image omit unused classes and signatures.
 
         /opt/hearsay/runtime
           %s %s
@@ -694,124 +689,6 @@ public final class ImageFiles {
 
     private static String text(Path file) throws IOException {
       return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-    }
-  }
-
-  /**
-   * Removes debug information from a class file (JVMS chapter 4), because it takes up space both in
-   * the JARs and in the ahead-of-time cache. Hearsay's own classes keep their line numbers for
-   * stack traces. The JDK's class file API is not an option, because the test kit also runs this
-   * program on Java 21.
-   */
-  private static final class ClassStripper {
-    private static final byte UTF8 = 1;
-    private static final byte[] EMPTY_UTF8 = {UTF8, 0, 0};
-
-    private final List<String> removed =
-        new ArrayList<>(List.of("LocalVariableTable", "LocalVariableTypeTable"));
-    private final ByteBuffer in;
-    private final ByteBuffer body;
-    private final Map<Integer, byte[]> constants = new TreeMap<>();
-
-    ClassStripper(String name, byte[] file) {
-      if (!name.startsWith("dev/hearsay/")) {
-        removed.addAll(List.of("LineNumberTable", "SourceFile"));
-      }
-      this.in = ByteBuffer.wrap(file);
-      this.body = ByteBuffer.allocate(file.length);
-    }
-
-    byte[] strip() {
-      ByteBuffer out =
-          ByteBuffer.allocate(in.capacity()).put(read(10)); // magic, version, pool size
-      readConstants(in.getChar(8));
-      body.put(read(6)); // flags, name, superclass
-      copyTable(() -> body.put(read(2))); // interfaces
-      copyTable(this::copyMember); // fields
-      copyTable(this::copyMember); // methods
-      copyAttributes();
-
-      // Unused strings are emptied instead of removed, so that no index changes.
-      BitSet used = new BitSet();
-      markIndexes(body.array(), used);
-      constants.values().stream()
-          .filter(each -> each[0] != UTF8)
-          .forEach(each -> markIndexes(each, used));
-      constants.forEach(
-          (index, each) -> out.put(each[0] != UTF8 || used.get(index) ? each : EMPTY_UTF8));
-      out.put(body.flip());
-      return Arrays.copyOf(out.array(), out.position());
-    }
-
-    /** Treats any two adjacent bytes as an index, which is safe even for unknown attributes. */
-    private static void markIndexes(byte[] bytes, BitSet used) {
-      ByteBuffer buffer = ByteBuffer.wrap(bytes);
-      for (int i = 0; i + 1 < bytes.length; i++) {
-        used.set(buffer.getChar(i));
-      }
-    }
-
-    private void readConstants(int count) {
-      int index = 1;
-      while (index < count) {
-        byte tag = in.get(in.position());
-        int length =
-            switch (tag) {
-              case UTF8 -> 2 + in.getChar(in.position() + 1);
-              case 7, 8, 16, 19, 20 -> 2;
-              case 15 -> 3;
-              case 3, 4, 9, 10, 11, 12, 17, 18 -> 4;
-              case 5, 6 -> 8;
-              default -> throw new IllegalStateException("unknown constant pool tag " + tag);
-            };
-        constants.put(index, read(1 + length));
-        index += tag == 5 || tag == 6 ? 2 : 1; // A long or a double takes two slots.
-      }
-    }
-
-    private void copyMember() {
-      body.put(read(6)); // flags, name, descriptor
-      copyAttributes();
-    }
-
-    private void copyAttributes() {
-      int countAt = body.position();
-      copyTable(() -> {
-        byte[] constant = constants.get((int) in.getChar(in.position()));
-        int length = 6 + in.getInt(in.position() + 2);
-        String name = new String(constant, 3, constant.length - 3, StandardCharsets.UTF_8);
-        if (removed.contains(name)) {
-          in.position(in.position() + length);
-          body.putChar(countAt, (char) (body.getChar(countAt) - 1));
-        } else if (name.equals("Code")) {
-          copyCode();
-        } else {
-          body.put(read(length));
-        }
-      });
-    }
-
-    private void copyCode() {
-      int start = body.position();
-      body.put(read(10)); // name, length, stack size, number of local variables
-      body.put(read(4 + in.getInt(in.position()))); // instructions
-      copyTable(() -> body.put(read(8))); // exception handlers
-      copyAttributes();
-      body.putInt(start + 2, body.position() - start - 6);
-    }
-
-    private void copyTable(Runnable copyEntry) {
-      char count = in.getChar();
-      body.putChar(count);
-      for (int i = 0; i < count; i++) {
-        copyEntry.run();
-      }
-    }
-
-    private byte[] read(int length) {
-      byte[] bytes = new byte[length];
-      in.get(bytes);
-      return bytes;
     }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
+import com.google.common.cache.Cache;
 import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.crypto.block.FabricBlockVerifier;
 import dev.hearsay.crypto.msp.Member;
@@ -56,8 +57,8 @@ public final class BcMessageCryptoService implements StrictCryptoService {
   private final SigningIdentity self;
   private final TrustRegistry trust;
   private final CertificateDates dates;
-  private final BoundedCache<PkiId, String> names =
-      new BoundedCache<>(
+  private final Cache<PkiId, String> names =
+      Caches.bounded(
           MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
 
   /**
@@ -119,7 +120,7 @@ public final class BcMessageCryptoService implements StrictCryptoService {
 
   @Override
   public Optional<String> nameOf(PkiId peer) {
-    return names.get(peer).filter(name -> !name.isEmpty());
+    return Optional.ofNullable(names.getIfPresent(peer)).filter(name -> !name.isEmpty());
   }
 
   @Override

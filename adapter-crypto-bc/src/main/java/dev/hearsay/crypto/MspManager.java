@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
+import com.google.common.cache.Cache;
 import dev.hearsay.crypto.MspPool.SharedMsp;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.Msp;
@@ -34,8 +35,8 @@ final class MspManager {
   private static final int BYTES_PER_MEMBER = 4 << 10;
 
   private final Map<OrgId, SharedMsp> msps = new TreeMap<>();
-  private final BoundedCache<Bytes, Member> members;
-  private final BoundedCache<Bytes, Member> signers;
+  private final Cache<Bytes, Member> members;
+  private final Cache<Bytes, Member> signers;
   private final BiFunction<Msp, ParsedIdentity, MspValidation> signerRules;
 
   MspManager(Collection<Msp> msps, int maxCachedMembers) {
@@ -52,9 +53,8 @@ final class MspManager {
     this.signers = cache(maxCachedMembers);
   }
 
-  private static BoundedCache<Bytes, Member> cache(int maxMembers) {
-    return new BoundedCache<>(
-        maxMembers, (long) maxMembers * BYTES_PER_MEMBER, MspManager::bytesOf);
+  private static Cache<Bytes, Member> cache(int maxMembers) {
+    return Caches.bounded(maxMembers, (long) maxMembers * BYTES_PER_MEMBER, MspManager::bytesOf);
   }
 
   /**
@@ -96,7 +96,7 @@ final class MspManager {
 
   private MspValidation validate(
       ParsedIdentity identity,
-      BoundedCache<Bytes, Member> cache,
+      Cache<Bytes, Member> cache,
       BiFunction<SharedMsp, ParsedIdentity, MspValidation> validator) {
     SharedMsp shared = msps.get(identity.org());
     if (shared == null) {
@@ -106,7 +106,7 @@ final class MspManager {
           PrintableText.name(identity.org().mspId()) + " is not trusted");
     }
     Bytes serialized = identity.identity().serialized();
-    Optional<Member> cached = cache.get(serialized);
+    Optional<Member> cached = Optional.ofNullable(cache.getIfPresent(serialized));
     if (cached.isPresent() && !shared.msp().isOutdated(cached.get())) {
       return new MspValidation.Valid(cached.get());
     }

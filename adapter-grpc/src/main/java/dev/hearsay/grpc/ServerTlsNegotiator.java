@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import com.google.common.base.Suppliers;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.net.HealthChecks;
 import dev.hearsay.net.RejectionListener;
@@ -49,7 +50,8 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
 
   ServerTlsNegotiator(TlsContexts tls, Duration timeout, RejectionListener rejections) {
     this.boringSsl = InternalProtocolNegotiators.serverTls(tls.server());
-    this.jdk = new Memoized<>(() -> InternalProtocolNegotiators.serverTls(tls.jdkServer().get()));
+    this.jdk =
+        Suppliers.memoize(() -> InternalProtocolNegotiators.serverTls(tls.jdkServer().get()));
     this.library = tls.library();
     this.rejections = rejections;
     this.stalledAfter = timeout.dividedBy(2);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import com.google.common.base.Suppliers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
@@ -118,7 +119,7 @@ record TlsContexts(
   private record Contexts(SslContext preferred, Supplier<SslContext> jdk) {
 
     static Contexts of(TlsLibrary library, Function<SslProvider, SslContext> create) {
-      Supplier<SslContext> jdk = new Memoized<>(() -> create.apply(SslProvider.JDK));
+      Supplier<SslContext> jdk = Suppliers.memoize(() -> create.apply(SslProvider.JDK));
       SslContext preferred = library.isBoringSsl() ? create.apply(SslProvider.OPENSSL) : jdk.get();
       return new Contexts(preferred, jdk);
     }

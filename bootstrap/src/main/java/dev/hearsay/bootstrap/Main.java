@@ -163,7 +163,7 @@ public final class Main extends CommandGroup {
     System.getProperties().putIfAbsent(MAX_HTTP_CONNECTIONS, "1000");
     System.getProperties().putIfAbsent(IGNORED_TLS_EXTENSIONS, "server_name");
     DnsCache.shorten();
-    LogLibrary.select();
+
     return commandLine(args).setOut(out).setErr(err).execute(args);
   }
 

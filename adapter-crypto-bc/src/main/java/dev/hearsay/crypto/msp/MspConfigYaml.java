@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import com.google.common.io.CharStreams;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspConfiguration.Unit;
 import dev.hearsay.crypto.msp.MspConfiguration.Units;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.CharacterCodingException;
-import java.util.ArrayDeque;
+import java.io.IOException;
+import java.io.Reader;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,21 +22,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.parser.Parser;
-import org.snakeyaml.engine.v2.parser.ParserImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
  * A parser for an MSP's {@code config.yaml}, which defines required organizational units and
@@ -49,11 +37,6 @@ public final class MspConfigYaml {
   static final String NAME = "config.yaml";
 
   private static final int MAX_BYTES = 256 << 10;
-  private static final int MAX_LEVELS = 16;
-  private static final int MAX_VALUES = 2_048;
-
-  /** A string that is longer than this counts as several values toward {@code MAX_VALUES}. */
-  private static final int CHARACTERS_PER_VALUE = 32;
 
   private static final String REQUIRED_UNITS = "OrganizationalUnitIdentifiers";
   private static final String NODE_OUS = "NodeOUs";
@@ -63,10 +46,10 @@ public final class MspConfigYaml {
 
   /** The spellings of true in YAML 1.1, the version that Fabric reads. */
   private static final Set<String> TRUE =
-      Set.of("true", "y", "Y", "yes", "Yes", "YES", "on", "On", "ON");
+      Set.of("true", "True", "TRUE", "y", "Y", "yes", "Yes", "YES", "on", "On", "ON");
 
   private static final Set<String> FALSE =
-      Set.of("false", "n", "N", "no", "No", "NO", "off", "Off", "OFF");
+      Set.of("false", "False", "FALSE", "n", "N", "no", "No", "NO", "off", "Off", "OFF");
 
   private final Function<String, MspPart> optionalFiles;
   private final Function<String, MspPart> requiredFiles;
@@ -146,67 +129,16 @@ public final class MspConfigYaml {
     if (file.content().length() > MAX_BYTES) {
       throw invalid("is larger than " + MAX_BYTES + " bytes");
     }
-    byte[] content = file.content().toArray();
-    LoadSettings settings =
-        LoadSettings.builder()
-            .setLabel(NAME)
-            .setSchema(new CoreSchema())
-            .setBufferSize(content.length + 1) // A smaller buffer is copied on each refill.
-            .build();
-    try {
-      YamlUnicodeReader text = new YamlUnicodeReader(new ByteArrayInputStream(content));
-      requireSmall(new ParserImpl(settings, new StreamReader(settings, text)));
-      return new Load(settings).loadFromInputStream(new ByteArrayInputStream(content));
+    try (Reader reader =
+        new YamlUnicodeReader(new ByteArrayInputStream(file.content().toArray()))) {
+      return BoundedYaml.load(CharStreams.toString(reader));
+    } catch (IOException undecodable) {
+      throw invalid("is not UTF-8 text");
     } catch (MarkedYamlEngineException e) {
       String line = e.getProblemMark().map(mark -> " on line " + (mark.getLine() + 1)).orElse("");
       throw invalid("is not valid YAML: " + e.getProblem() + line);
     } catch (YamlEngineException e) {
-      throw invalid(
-          e.getCause() instanceof CharacterCodingException
-              ? "is not UTF-8 text"
-              : "is not valid YAML: " + e.getMessage());
-    } catch (CryptoConfigurationException tooLarge) {
-      throw tooLarge;
-    } catch (RuntimeException e) {
-      // The YAML library throws a variety of exceptions for a value that does not match its YAML
-      // tag.
       throw invalid("is not valid YAML: " + e.getMessage());
-    }
-  }
-
-  /**
-   * Limits the nesting depth and the number of values (with aliases expanded) before the YAML
-   * library builds the document. Both limits are needed because the library recurses for each level
-   * of nesting, and expands aliases when it hashes or prints a value.
-   */
-  private void requireSmall(Parser events) {
-    record Open(CollectionStartEvent start, int valuesBefore) {}
-    Deque<Open> open = new ArrayDeque<>();
-    Map<Anchor, Integer> sizes = new HashMap<>();
-    int values = 0;
-    while (events.hasNext()) {
-      Event event = events.next();
-      if (event instanceof AliasEvent alias) {
-        values += sizes.getOrDefault(alias.getAlias(), 1);
-      } else if (event instanceof CollectionStartEvent start) {
-        open.push(new Open(start, values++));
-        // If a collection contained an alias of itself, the alias would expand forever.
-        start.getAnchor().ifPresent(anchor -> sizes.put(anchor, MAX_VALUES));
-      } else if (event instanceof CollectionEndEvent) {
-        Open closed = open.pop();
-        int size = values - closed.valuesBefore();
-        closed.start().getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
-      } else if (event instanceof ScalarEvent scalar) {
-        int size = 1 + scalar.getValue().length() / CHARACTERS_PER_VALUE;
-        scalar.getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
-        values += size;
-      }
-      if (open.size() > MAX_LEVELS) {
-        throw invalid("is nested too deeply");
-      }
-      if (values > MAX_VALUES) {
-        throw invalid("has more than " + MAX_VALUES + " values, with aliases expanded");
-      }
     }
   }
 

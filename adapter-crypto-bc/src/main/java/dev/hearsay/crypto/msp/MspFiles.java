@@ -10,7 +10,6 @@ import dev.hearsay.wire.der.FileManagerFiles;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -60,10 +59,6 @@ record MspFiles(Path folder) {
 
   private static final Pattern LIST_NAME =
       Pattern.compile("(?i)[^.].*\\.(pem|crl|der|crt|cer)|crl.*");
-
-  /** The byte order marks of UTF-8 and UTF-16, decoded as Latin-1. */
-  private static final List<String> BYTE_ORDER_MARKS =
-      List.of("\u00ef\u00bb\u00bf", "\u00ff\u00fe", "\u00fe\u00ff");
 
   void requireFolder() {
     if (!Files.isDirectory(folder)) {
@@ -254,16 +249,10 @@ record MspFiles(Path folder) {
    * being recognized.
    */
   private static MspPart withoutByteOrderMark(MspPart part) {
-    if (startsWithByteOrderMark(part.content()) && PemBlock.first(part.content()).isEmpty()) {
+    if (PemFile.hasByteOrderMark(part.content()) && PemBlock.first(part.content()).isEmpty()) {
       throw part.unusable("begins with a byte-order mark", "save it as plain text without one");
     }
     return part;
-  }
-
-  private static boolean startsWithByteOrderMark(Bytes content) {
-    byte[] bytes = content.slice(0, Math.min(content.length(), 3)).toArray();
-    String start = new String(bytes, StandardCharsets.ISO_8859_1);
-    return BYTE_ORDER_MARKS.stream().anyMatch(start::startsWith);
   }
 
   /**

@@ -361,7 +361,9 @@ final class HexagonTest {
               in("domain..", "wire.der..", "wire.tls..", "net", "socket..", "testkit.examples..")
                   .or(
                       resideInAnyPackage(
-                          "java..", "javax.net.ssl..", "javax.security..", "org.jspecify..")))
+                          "java..", "javax.net.ssl..", "javax.security..", "org.jspecify.."))
+                  // Exception: libraries that read text files.
+                  .or(resideInAnyPackage("org.apache.commons.io..", "org.snakeyaml..")))
           .because("they show that an adapter needs only its port and a technology");
 
   /** The classes in these packages, which are relative to the root package. */

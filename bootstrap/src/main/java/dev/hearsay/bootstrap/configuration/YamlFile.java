@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.crypto.msp.BoundedYaml;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.BoundedFile;
 import java.io.ByteArrayInputStream;

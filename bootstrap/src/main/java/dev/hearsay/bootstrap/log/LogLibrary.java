@@ -10,20 +10,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogLibrary {
   private static final String LOGBACK = "ch.qos.logback.classic.LoggerContext";
-  private static final String PROVIDERS = "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
 
   private LogLibrary() {}
-
-  /**
-   * Selects {@link PlainLogProvider} if no SLF4J implementation is present. Call this before
-   * anything is logged.
-   */
-  public static void select() {
-    if (!hasLogback() && LogLibrary.class.getClassLoader().getResource(PROVIDERS) == null) {
-      System.getProperties().putIfAbsent("slf4j.provider", PlainLogProvider.class.getName());
-      System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
-    }
-  }
 
   /** Returns whether Logback is on the class path, without initializing it. */
   public static boolean hasLogback() {

@@ -7,13 +7,15 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * Keeps the key of {@code hearsay node} in Vault. Enable it with {@code hearsay.crypto: vault}. The
@@ -52,9 +54,10 @@ public final class VaultProvider implements CryptoProvider {
     }
     Path file = keystore.resolve("vault-key");
     String expected = file + " must contain the key's name and version, such as peer0:1";
-    try {
+    try (InputStream in = BOMInputStream.builder().setPath(file).get()) {
       Matcher key =
-          Pattern.compile("\\uFEFF?\\s*([\\w.-]+):([1-9]\\d*)\\s*").matcher(Files.readString(file));
+          Pattern.compile("\\s*([\\w.-]+):([1-9]\\d*)\\s*")
+              .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
       if (!key.matches()) {
         throw new IllegalArgumentException(expected);
       }

@@ -9,7 +9,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyException;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Signs with one version of a key in Vault's transit engine, so rotating the key is harmless. */
 public final class VaultSigner implements SigningFunction {
@@ -62,12 +62,12 @@ public final class VaultSigner implements SigningFunction {
 
   private static String readToken(Path file) throws IOException {
     byte[] content;
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = BOMInputStream.builder().setPath(file).get()) {
       content = in.readNBytes(MAX_TOKEN_BYTES + 1);
     } catch (IOException e) { // The cause quotes the path, which may be a token set by mistake.
       throw new IOException("cannot read the Vault token file: " + e.getClass().getSimpleName());
     }
-    String token = new String(content, StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
+    String token = new String(content, StandardCharsets.UTF_8).strip();
     if (content.length > MAX_TOKEN_BYTES || !TOKEN.matcher(token).matches()) {
       throw new IOException("the Vault token file must contain a token and nothing else");
     }

@@ -91,16 +91,13 @@ final class ImageFilesIT {
   }
 
   @Test
-  void ownClassesKeepLineNumbersButNotVariableNames() {
+  void classesOfLibrariesKeepTheirLineNumbers() {
     String javap = Path.of(ChildProcess.JAVA).resolveSibling("javap").toString();
     String jar = root().resolve("opt/hearsay/hearsay.jar").toString();
 
     assertThat(
-            ChildProcess.of(javap, "-c", "-l", "-cp", jar, "dev.hearsay.bootstrap.Main")
-                .run()
-                .expectSuccess())
-        .contains("Main.java", "LineNumberTable")
-        .doesNotContain("LocalVariableTable");
+            ChildProcess.of(javap, "-c", "-l", "-cp", jar, "io.grpc.Status").run().expectSuccess())
+        .contains("Status.java", "LineNumberTable");
   }
 
   @Test

@@ -33,7 +33,7 @@ import org.testcontainers.DockerClientFactory;
 @WithEngine
 @Tag("slow")
 final class NodeImageIT {
-  private static final long MAX_BYTES = 160_000_000;
+  private static final long MAX_BYTES = 180_000_000;
 
   private final String image = ImageUnderTest.name();
   private final DockerClient engine = DockerClientFactory.instance().client();

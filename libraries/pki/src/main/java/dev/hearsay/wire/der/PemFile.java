@@ -1,14 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.der;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * A lenient reader for key and certificate files, which tools and people save in many different
@@ -83,10 +90,25 @@ public final class PemFile {
 
   /** Decodes a file as UTF-16 if it has that byte order mark, and as Latin-1 otherwise. */
   public static String text(Bytes file) {
-    int mark = file.length() < 2 ? 0 : ((file.at(0) & 0xff) << 8) | (file.at(1) & 0xff);
-    return mark == 0xfeff || mark == 0xfffe
-        ? new String(file.toArray(), StandardCharsets.UTF_16)
-        : PemBlock.latin1(file);
+    try (BOMInputStream in = withoutMark(file, UTF_16BE, UTF_16LE)) {
+      return new String(in.readAllBytes(), in.hasBOM() ? in.getBOMCharsetName() : "ISO-8859-1");
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  /** Returns whether a file begins with the byte order mark of UTF-8 or UTF-16. */
+  public static boolean hasByteOrderMark(Bytes file) {
+    try (BOMInputStream in = withoutMark(file, UTF_8, UTF_16BE, UTF_16LE)) {
+      return in.hasBOM();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  @SuppressWarnings("deprecation") // A host application may have a version without the builder.
+  private static BOMInputStream withoutMark(Bytes file, ByteOrderMark... marks) {
+    return new BOMInputStream(new ByteArrayInputStream(file.toArray()), marks);
   }
 
   private static boolean isDer(Bytes file) {

@@ -1,44 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.examples.ed25519;
 
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Roles.Unit;
 import dev.hearsay.testkit.examples.pem.PemReader;
 import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * A reader for the {@code config.yaml} of an MSP directory, which defines organizational units. The
- * file's keys are unambiguous, so this reader scans for entries and ignores their nesting. It
- * rejects anything else, because skipping a rule would admit too many members.
+ * A reader for the {@code config.yaml} of an MSP directory, which defines organizational units. It
+ * rejects unknown keys, because skipping a misspelled rule would admit too many members.
  */
 final class ConfigYaml {
-
-  private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*+");
-
-  /** Matches what separates entries in block and flow style, and the markers of a document. */
-  private static final Pattern PUNCTUATION = Pattern.compile("[\\s,{}\\[\\].-]*+");
-
-  /** Matches a key, and optionally an anchor and a scalar value that is not the next key. */
-  private static final Pattern ENTRY =
-      Pattern.compile(
-          "^[\"']?+(?<key>\\w++)[\"']?+ *+:\\s*+(?:&(?<anchor>[\\w-]++)\\s++)?+"
-              + "(?:(?<value>\"[^\"]*+\"|'[^']*+'|(?:[^\\r\\n,{}\\[\\]:]|:(?!\\s))++)(?! *+:))?+");
-
   private static final Map<String, Role> ROLES =
       Map.of(
           "ClientOUIdentifier", Role.CLIENT,
@@ -46,102 +32,100 @@ final class ConfigYaml {
           "AdminOUIdentifier", Role.ADMIN,
           "OrdererOUIdentifier", Role.ORDERER);
 
+  private static final String NODE_OUS = "NodeOUs";
+  private static final String REQUIRED = "OrganizationalUnitIdentifiers";
+  private static final String ENABLE = "Enable";
   private static final String CERTIFICATE = "Certificate";
   private static final String NAME = "OrganizationalUnitIdentifier";
-  private static final Set<String> TRUE = Set.of("true", "yes", "y", "on");
 
-  private ConfigYaml() {}
+  private final Path mspFolder;
+  private final Path file;
+
+  private ConfigYaml(Path mspFolder) {
+    this.mspFolder = mspFolder;
+    this.file = mspFolder.resolve("config.yaml");
+  }
 
   /** Returns the rules of an MSP directory. Without the file, every certificate is admitted. */
   static Ed25519Roles read(Path mspFolder) {
-    boolean enabled = false;
-    Map<Role, Map<String, String>> roles = new EnumMap<>(Role.class);
-    List<Map<String, String>> required = new ArrayList<>();
-    String section = "";
-    for (Map.Entry<String, String> entry : entries(mspFolder.resolve("config.yaml"))) {
-      String key = entry.getKey();
-      if (key.equals("Enable")) {
-        enabled = TRUE.contains(entry.getValue().toLowerCase(Locale.ROOT));
-      } else if (!key.equals(CERTIFICATE) && !key.equals(NAME)) {
-        section = entry.getValue().isEmpty() ? key : section;
-      } else if (ROLES.containsKey(section)) {
-        roles
-            .computeIfAbsent(ROLES.get(section), first -> new HashMap<>())
-            .put(key, entry.getValue());
-      } else if (section.equals("OrganizationalUnitIdentifiers")) {
-        if (required.isEmpty() || required.getLast().containsKey(key)) {
-          required.add(new HashMap<>());
+    return new ConfigYaml(mspFolder).roles();
+  }
+
+  private Ed25519Roles roles() {
+    Map<?, ?> root = section(load(), key -> NODE_OUS.equals(key) || REQUIRED.equals(key));
+    Map<?, ?> nodeOus =
+        section(root.get(NODE_OUS), key -> ENABLE.equals(key) || ROLES.containsKey(key));
+    Map<Role, Unit> roles = new EnumMap<>(Role.class);
+    if (isEnabled(nodeOus.get(ENABLE))) {
+      ROLES.forEach((key, role) -> {
+        Unit unit = unit(nodeOus.get(key), /* isRequired= */ false);
+        if (!unit.name().isEmpty()) {
+          roles.put(role, unit);
         }
-        required.getLast().put(key, entry.getValue());
-      }
-    }
-    Map<Role, Unit> nodeOus = new EnumMap<>(Role.class);
-    if (enabled) {
-      roles.forEach((role, entries) -> {
-        // As in Fabric, any CA may assign a role whose certificate file is missing.
-        if (!Files.isRegularFile(mspFolder.resolve(entries.getOrDefault(CERTIFICATE, "")))) {
-          entries.remove(CERTIFICATE);
-        }
-        nodeOus.put(role, unit(mspFolder, entries));
       });
     }
+    Object listed = root.get(REQUIRED);
+    if (!((listed == null ? List.of() : listed) instanceof List<?> required)) {
+      throw invalid(REQUIRED + " is not a list");
+    }
     return new Ed25519Roles(
-        List.of(), nodeOus, required.stream().map(entries -> unit(mspFolder, entries)).toList());
+        List.of(),
+        roles,
+        required.stream().map(each -> unit(each, /* isRequired= */ true)).toList());
   }
 
-  private static Unit unit(Path mspFolder, Map<String, String> entries) {
-    String certificate = entries.getOrDefault(CERTIFICATE, "");
+  private @Nullable Object load() {
+    byte[] content = Files.exists(file) ? PemReader.read(file).toArray() : new byte[0];
+    try {
+      return new Load(LoadSettings.builder().setSchema(new CoreSchema()).build())
+          .loadFromInputStream(new ByteArrayInputStream(content));
+    } catch (YamlEngineException e) {
+      throw invalid(
+          "it is not YAML in UTF-8: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+    }
+  }
+
+  private boolean isEnabled(@Nullable Object value) {
+    return switch (Objects.toString(value, "false").toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "y", "on" -> true;
+      case "false", "no", "n", "off" -> false;
+      default -> throw invalid(ENABLE + " is neither true nor false");
+    };
+  }
+
+  /** As in Fabric, any CA may assign a role whose certificate file is missing. */
+  private Unit unit(@Nullable Object value, boolean isRequired) {
+    Map<?, ?> fields = section(value, key -> CERTIFICATE.equals(key) || NAME.equals(key));
+    String certificate = text(fields, CERTIFICATE);
+    Path ca = mspFolder.resolve(certificate);
     return new Unit(
-        entries.getOrDefault(NAME, ""),
-        certificate.isEmpty() ? List.of() : PemReader.certificates(mspFolder.resolve(certificate)));
+        text(fields, NAME),
+        !certificate.isEmpty() && (isRequired || Files.isRegularFile(ca))
+            ? PemReader.certificates(ca)
+            : List.of());
   }
 
-  /** Returns the keys in order, each with its scalar value or an empty string. */
-  private static List<Map.Entry<String, String>> entries(Path file) {
-    String text = Files.exists(file) ? COMMENT.matcher(textOf(file)).replaceAll("") : "";
-    List<Map.Entry<String, String>> entries = new ArrayList<>();
-    Map<String, String> anchors = new HashMap<>();
-    Matcher entry = ENTRY.matcher(text);
-    for (int at = skipPunctuation(text, 0);
-        at < text.length();
-        at = skipPunctuation(text, entry.end())) {
-      String value = entry.region(at, text.length()).lookingAt() ? valueOf(entry, anchors) : null;
-      if (value == null) {
-        throw new UnusableMaterialException(
-            "%s cannot be read at line %s: write each entry as 'key: value'"
-                .formatted(file, text.substring(0, at + 1).lines().count()));
+  private String text(Map<?, ?> fields, String key) {
+    return switch (fields.get(key)) {
+      case null -> "";
+      case String text -> text;
+      default -> throw invalid(key + " is not a string; put it in quotation marks");
+    };
+  }
+
+  private Map<?, ?> section(@Nullable Object value, Predicate<String> isKnown) {
+    if (!((value == null ? Map.of() : value) instanceof Map<?, ?> fields)) {
+      throw invalid("a section is missing its keys; write each entry as 'key: value'");
+    }
+    for (Object key : fields.keySet()) {
+      if (!isKnown.test(String.valueOf(key))) {
+        throw invalid("the key '" + key + "' is unknown, or is in the wrong section");
       }
-      entries.add(Map.entry(entry.group("key"), value));
     }
-    return entries;
+    return fields;
   }
 
-  private static String textOf(Path file) {
-    Bytes content = PemReader.read(file);
-    String mark = content.slice(0, Math.min(2, content.length())).toHex();
-    boolean isUtf16 = mark.equals("feff") || mark.equals("fffe");
-    String text =
-        new String(content.toArray(), isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    return text.replace("\uFEFF", "");
-  }
-
-  private static int skipPunctuation(String text, int from) {
-    Matcher punctuation = PUNCTUATION.matcher(text).region(from, text.length());
-    return punctuation.lookingAt() ? punctuation.end() : from;
-  }
-
-  /** Returns an entry's value without its quotes, or null if it refers to an unknown scalar. */
-  private static @Nullable String valueOf(Matcher entry, Map<String, String> anchors) {
-    String value = Objects.requireNonNullElse(entry.group("value"), "").strip();
-    if (value.startsWith("*")) {
-      return anchors.get(value.substring(1));
-    }
-    if (value.length() > 1 && (value.startsWith("\"") || value.startsWith("'"))) {
-      value = value.substring(1, value.length() - 1);
-    }
-    if (entry.group("anchor") != null && !value.isEmpty()) {
-      anchors.put(entry.group("anchor"), value);
-    }
-    return value;
+  private UnusableMaterialException invalid(String reason) {
+    return new UnusableMaterialException(file + " cannot be used: " + reason);
   }
 }

@@ -2,8 +2,8 @@
 
 /**
  * An example of an alternative crypto adapter, which implements Ed25519 identities and signatures
- * using only the JDK. Start with {@link dev.hearsay.testkit.examples.ed25519.Ed25519Crypto}, which
- * implements all three crypto ports.
+ * using only the JDK's cryptography. Start with {@link
+ * dev.hearsay.testkit.examples.ed25519.Ed25519Crypto}, which implements all three crypto ports.
  *
  * <p>Its rules are simpler than the rules of Fabric's membership service providers (MSPs):
  *

@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ways in which people write {@code config.yaml}. The member's only unit is {@code peer}. */
@@ -60,11 +61,15 @@ final class ConfigYamlTest {
         """,
         "{\"NodeOUs\": {\"Enable\": true, PeerOUIdentifier: {OrganizationalUnitIdentifier: UNIT}}}",
         """
-        Unit: &unit UNIT
         NodeOUs:
-          Enable: true
+          Enable: !!bool true
+          AdminOUIdentifier: &admin
+            Certificate: >-
+              cacerts/ca.org1-cert.pem
+            OrganizationalUnitIdentifier: "Team #1"
           PeerOUIdentifier:
-            OrganizationalUnitIdentifier: *unit
+            <<: *admin
+            OrganizationalUnitIdentifier: UNIT
         """,
         """
         OrganizationalUnitIdentifiers:
@@ -84,11 +89,24 @@ final class ConfigYamlTest {
     assertThat(admits(PLAIN.replace("UNIT", "sales"), StandardCharsets.UTF_16)).isFalse();
   }
 
-  @Test
-  void mergeKeyIsRejectedWithItsLine() {
-    assertThatThrownBy(() -> admits(PLAIN + "    <<: *defaults\n", StandardCharsets.UTF_8))
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true | ture | neither true nor false",
+        "Enable | Enabled | Enabled",
+        "NodeOUs | NodeOU | NodeOU",
+        "': true' | ':\u00a0true' | cannot be used",
+        "'  PeerOUIdentifier' | PeerOUIdentifier | wrong section",
+        "UNIT | *unit | line 4",
+        "UNIT | caf\u00e9 | UTF-8"
+      })
+  void mistakeIsRejectedWithItsCause(String right, String wrong, String cause) {
+    Charset charset = cause.equals("UTF-8") ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
+
+    assertThatThrownBy(() -> admits(PLAIN.replace(right, wrong), charset))
         .isInstanceOf(UnusableMaterialException.class)
-        .hasMessageContaining("line 5");
+        .hasMessageContaining(cause);
   }
 
   @Test

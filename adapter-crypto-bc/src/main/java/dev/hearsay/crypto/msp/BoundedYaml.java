@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.configuration;
+package dev.hearsay.crypto.msp;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -34,7 +35,8 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * from those events. The library itself limits only the number of aliases. That is not sufficient,
  * because a few nested aliases can expand a small file exponentially.
  */
-final class BoundedYaml implements Parser {
+@InternalApi
+public final class BoundedYaml implements Parser {
   /**
    * The maximum number of keys, values, lists, and sections. Fabric's {@code core.yaml} has about
    * 500.
@@ -85,13 +87,13 @@ final class BoundedYaml implements Parser {
   }
 
   /**
-   * Loads maps, lists, and strings. Values are kept as written, because {@link ValueParser} parses
-   * them later. Only {@code null}, {@code ~}, and the merge key {@code <<} have a special meaning.
+   * Loads maps, lists, and strings. Values are kept as written, because the caller parses them
+   * later. Only {@code null}, {@code ~}, and the merge key {@code <<} have a special meaning.
    *
    * @return the document, or null if it is empty
    * @throws YamlEngineException if the text is malformed or exceeds a limit
    */
-  static @Nullable Object load(String text) {
+  public static @Nullable Object load(String text) {
     LoadSettings settings =
         LoadSettings.builder()
             .setAllowDuplicateKeys(false)
