@@ -105,9 +105,9 @@ final class ConfigurationGate {
         .map(current ->
             (current.sequence() == UNKNOWN
                     ? "the store lacks the configuration in block %s, so other organizations get no"
-                          + " block; restore it"
+                        + " block; restore it"
                     : "the configuration in block %s is not in effect, so other organizations get"
-                          + " no later block; pass it to joinChan")
+                        + " no later block; pass it to joinChan")
                 .formatted(Long.toUnsignedString(current.block())));
   }
 }

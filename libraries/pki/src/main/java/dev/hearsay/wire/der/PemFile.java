@@ -107,7 +107,7 @@ public final class PemFile {
   }
 
   @SuppressWarnings("deprecation") // A host application may have a version without the builder.
-  private static BOMInputStream withoutMark(Bytes file, ByteOrderMark... marks) {
+  private static BOMInputStream withoutMark(Bytes file, ByteOrderMark... marks) throws IOException {
     return new BOMInputStream(new ByteArrayInputStream(file.toArray()), marks);
   }
 
