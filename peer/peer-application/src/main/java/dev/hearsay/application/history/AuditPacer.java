@@ -99,6 +99,9 @@ final class AuditPacer {
         bytes += size;
       }
       audit.save();
+      if (audit.lacksVerifier()) {
+        start.setDiskProblem("the crypto adapter has no verifier for backfilled blocks");
+      }
     } catch (UncheckedIOException failure) {
       start.diskFailed(failure);
     }

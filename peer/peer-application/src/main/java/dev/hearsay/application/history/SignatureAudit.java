@@ -4,11 +4,11 @@ package dev.hearsay.application.history;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.PrintableText;
-import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockVerifier;
@@ -59,6 +59,7 @@ final class SignatureAudit {
   private boolean hasStarted;
   private @Nullable String failure;
   private boolean hasWarned;
+  private boolean lacksVerifier;
 
   SignatureAudit(
       BackfillableLedger ledger, VerifiedBlocks verified, BlockFormat format, HistoryPorts ports) {
@@ -77,6 +78,11 @@ final class SignatureAudit {
   /** Returns why the block to verify next has failed, or empty if it has not. */
   Optional<String> failure() {
     return first == verified.first() ? Optional.ofNullable(failure) : Optional.empty();
+  }
+
+  /** Returns whether the audit has stopped because the crypto adapter has no verifier. */
+  boolean lacksVerifier() {
+    return lacksVerifier;
   }
 
   /** Returns whether the signatures of any block have been checked. */
@@ -142,26 +148,27 @@ final class SignatureAudit {
 
   private int search() {
     Bytes block = read(searched - 1);
-    searched--;
     Optional<Long> sequence = format.configSequence(block);
     if (sequence.isPresent() && isBelow(sequence.get(), sequenceLimit)) {
-      verifier = verifierOf(block);
+      verifier = verifierOf(searched - 1, block).orElse(null);
+      lacksVerifier = verifier == null;
+      if (lacksVerifier) {
+        return 0;
+      }
     } else {
       hasPassedIgnored |= sequence.isPresent();
     }
+    searched--;
     return block.length();
   }
 
-  private BlockVerifier verifierOf(Bytes configuration) {
+  /** Returns the verifier for the blocks after a configuration, unless the adapter has none. */
+  private Optional<BlockVerifier> verifierOf(long number, Bytes block) {
     String reason = "the block has no configuration";
     try {
-      Optional<BlockVerifier> found =
-          format
-              .configuration(configuration)
-              .map(config ->
-                  LedgerCrypto.of(crypto).verifierOf(config).orElseThrow(this::noVerifier));
-      if (found.isPresent()) {
-        return found.get();
+      Optional<ChannelConfig> config = format.configuration(block);
+      if (config.isPresent()) {
+        return LedgerCrypto.of(crypto).verifierOf(config.get());
       }
     } catch (IllegalArgumentException unusable) {
       reason = String.valueOf(unusable.getMessage());
@@ -172,14 +179,10 @@ final class SignatureAudit {
           "channel '{}': the signatures of the backfilled blocks after block {} cannot be verified:"
               + " {}",
           channel,
-          Long.toUnsignedString(searched),
+          Long.toUnsignedString(number),
           PrintableText.of(reason));
     }
-    return LedgerCrypto.of(crypto)::verifyContent;
-  }
-
-  private AdapterException noVerifier() {
-    return new AdapterException("the crypto adapter has no verifier for backfilled blocks");
+    return Optional.of(LedgerCrypto.of(crypto)::verifyContent);
   }
 
   /**
