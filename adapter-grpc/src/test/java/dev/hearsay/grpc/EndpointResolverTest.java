@@ -152,8 +152,9 @@ class EndpointResolverTest {
   @Test
   void addressesAreListedUnlessTheLookupFailsOrIsLeftToAProxy() {
     GrpcSettings settings = TestNodes.settings(new TransportSecurity.Plaintext());
-    Comm.Resolver direct = (Comm.Resolver) nodes.node(settings).comm();
-    Comm.Resolver proxied = (Comm.Resolver) nodes.node(settings, "http://127.0.0.1:1").comm();
+    Comm.Resolver direct = nodes.node(settings).comm().resolver().orElseThrow();
+    Comm.Resolver proxied =
+        nodes.node(settings, "http://127.0.0.1:1").comm().resolver().orElseThrow();
     Endpoint name = Endpoint.of("two.addresses", 1);
 
     assertThat(direct.addressesOf(name)).containsExactly(SILENT, TestNodes.HOST);

@@ -64,9 +64,4 @@ class GrpcCommTest extends TransportContract implements TransportProvider {
   protected boolean tellsTheDialledSideWhy() {
     return false;
   }
-
-  @Override
-  protected boolean reportsProgress() {
-    return true;
-  }
 }

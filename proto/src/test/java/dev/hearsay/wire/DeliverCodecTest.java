@@ -54,7 +54,8 @@ class DeliverCodecTest {
 
   @Test
   void newestBlockIsBothStartAndStop() throws InvalidProtocolBufferException {
-    SeekInfo info = seekInfo(BlockNumbers.HIGHEST, Content.HEADERS);
+    Envelope newest = request(new DeliverRequest.NewestHeader(ChannelId.of("mychannel")));
+    SeekInfo info = SeekInfo.parseFrom(payload(newest).getData());
 
     assertThat(info.getStart().hasNewest()).isTrue();
     assertThat(info.getStop()).isEqualTo(info.getStart());
@@ -137,7 +138,10 @@ class DeliverCodecTest {
 
   private static Envelope request(long first, Content content)
       throws InvalidProtocolBufferException {
-    DeliverRequest request = DeliverRequest.from(ChannelId.of("mychannel"), first, content);
+    return request(DeliverRequest.from(ChannelId.of("mychannel"), first, content));
+  }
+
+  private static Envelope request(DeliverRequest request) throws InvalidProtocolBufferException {
     DeliverCodec.Sender sender =
         new DeliverCodec.Sender(
             SELF, TLS_HASH, payload -> Bytes.wrap(signed(payload).toByteArray()));

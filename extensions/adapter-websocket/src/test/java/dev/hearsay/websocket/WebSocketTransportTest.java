@@ -11,9 +11,4 @@ class WebSocketTransportTest extends TransportContract {
   protected TransportProvider provider() {
     return new WebSocketTransport();
   }
-
-  @Override
-  protected boolean reportsProgress() {
-    return true;
-  }
 }

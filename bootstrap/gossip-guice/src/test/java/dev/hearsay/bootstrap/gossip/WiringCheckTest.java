@@ -20,11 +20,12 @@ import com.google.inject.util.Modules;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.service.FabricGossipApi;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -37,7 +38,6 @@ import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.DisseminationStrategy;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +72,7 @@ class WiringCheckTest extends Nodes {
   @ValueSource(
       classes = {
         StrictCryptoService.class, SigningService.class, Scheduler.class, Offload.class,
-        BlockReader.class, Ledger.class, DisseminationStrategy.class, TransportProvider.class,
+        ChannelStore.class, Ledger.class, DisseminationStrategy.class, TransportProvider.class,
         CryptoProvider.class
       })
   void bindingThatTheNodeNeverTakesIsReported(Class<?> port) {
@@ -113,18 +113,18 @@ class WiringCheckTest extends Nodes {
 
   static final class Exporter {
     @Inject
-    Exporter(BlockReader unused) {}
+    Exporter(ChannelStore unused) {}
   }
 
   @Test
   void resultDoesNotDependOnWhatIsRequestedFirst() {
-    Module reader = binder -> binder.bind(BlockReader.class).toInstance(number -> Optional.empty());
-    Injector exporterFirst = Guice.createInjector(module(0), reader);
+    Module store = binder -> binder.bind(ChannelStore.class).toInstance(new InMemoryChannelStore());
+    Injector exporterFirst = Guice.createInjector(module(0), store);
     var ignored = exporterFirst.getInstance(Exporter.class);
 
     start(exporterFirst);
-    start(module(0), reader);
+    start(module(0), store);
 
-    assertThat(logged(Level.WARN)).hasSize(2).allMatch(line -> line.contains("BlockReader"));
+    assertThat(logged(Level.WARN)).hasSize(2).allMatch(line -> line.contains("ChannelStore"));
   }
 }

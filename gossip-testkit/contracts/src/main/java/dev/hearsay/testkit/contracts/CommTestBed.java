@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * order.
  *
  * <p>Methods such as {@link #secured()} describe optional capabilities of a transport. By default,
- * the tests expect every capability except {@link #reportsProgress()}. If a subclass overrides one
- * of these methods to return false, the tests expect that capability to be absent.
+ * the tests expect every capability. If a subclass overrides one of these methods to return false,
+ * the tests expect that capability to be absent.
  */
 @ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class CommTestBed {

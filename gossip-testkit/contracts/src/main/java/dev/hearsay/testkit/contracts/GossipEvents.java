@@ -71,8 +71,9 @@ public final class GossipEvents {
     events.add(
         new GossipEvent.SeedUnavailable(ENDPOINT, GossipEvent.SeedKind.BOOTSTRAP, "refused"));
     for (GossipEvent.SeedKind kind : GossipEvent.SeedKind.values()) {
-      events.add(new GossipEvent.SeedReached(ENDPOINT, kind, peer(1)));
+      // The configuration may remove a seed that the node has never reached.
       events.add(new GossipEvent.SeedRemoved(ENDPOINT, kind));
+      events.add(new GossipEvent.SeedReached(ENDPOINT, kind, peer(1)));
     }
   }
 

@@ -590,24 +590,25 @@ public abstract class MessageCryptoServiceContract {
   public void anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased() {
     World world = world();
     MessageCryptoService own = world.own();
+    LedgerCrypto ledger = provided(own.ledgerCrypto(), "ledgerCrypto");
     ChannelConfig earlier =
         provided(configurationWithOtherMembers(), "configurationWithOtherMembers");
     BlockVerdict valid = new BlockVerdict.Valid();
 
     try {
-      ledger().verifyPast(earlier, BLOCK_NUMBER - 1);
+      ledger.verifyPast(earlier, BLOCK_NUMBER - 1);
       assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
 
-      ledger().verifyPast(earlier, BLOCK_NUMBER);
+      ledger.verifyPast(earlier, BLOCK_NUMBER);
       assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
       assertThat(
-              ledger()
+              ledger
                   .signers(CHANNEL, List.of(signedBy(world.other())))
                   .map(Signers::count)
                   .orElse(0))
           .isZero();
     } finally {
-      ledger().verifyPresent(CHANNEL);
+      ledger.verifyPresent(CHANNEL);
     }
     assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
   }
@@ -616,11 +617,12 @@ public abstract class MessageCryptoServiceContract {
   public void verifierOfUsesOnlyTheGivenConfiguration() {
     World world = world();
     MessageCryptoService own = world.own();
+    LedgerCrypto ledger = provided(own.ledgerCrypto(), "ledgerCrypto");
     ChannelConfig other =
         provided(configurationWithOtherMembers(), "configurationWithOtherMembers");
 
     assertRefused(
-        ledger().verifierOf(other).orElseThrow().verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
+        ledger.verifierOf(other).orElseThrow().verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
     assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()))
         .isEqualTo(new BlockVerdict.Valid());
   }

@@ -107,7 +107,7 @@ class GossipMetricsContractTest {
     blocked.countDown();
   }
 
-  /** A bug in a method other than {@code on}, and the contract test that finds it. */
+  /** A bug in the handling of one kind of event, and the contract test that finds it. */
   enum Bug {
     REQUIRES_AN_EXTERNAL_ENDPOINT(GossipMetricsContract::everyEventTypeIsAccepted),
     REQUIRES_AN_ORDERER(GossipMetricsContract::everyEventTypeIsAccepted),

@@ -108,7 +108,9 @@ class KeylessCryptoTest extends MessageCryptoServiceContract {
 
   @Test
   void orderedBlockIsVerifiableAfterItsLastConfiguration() {
-    assertThat(world().own().verifiableFrom(CHANNEL, BLOCK_NUMBER, world().block())).isEqualTo(4);
+    KeylessCrypto crypto = shared.node(ORG1, "peer0");
+
+    assertThat(crypto.verifiableFrom(CHANNEL, BLOCK_NUMBER, world().block())).isEqualTo(4);
   }
 
   @Test

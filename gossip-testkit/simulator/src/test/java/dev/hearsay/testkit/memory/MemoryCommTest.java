@@ -32,6 +32,12 @@ class MemoryCommTest extends CommContract {
     return CommStation.of(comm, () -> endpoint);
   }
 
+  /** Without latency, a message arrives in one piece. */
+  @Override
+  protected boolean reportsProgress() {
+    return false;
+  }
+
   @Override
   protected int largestMessage() {
     return LARGEST;

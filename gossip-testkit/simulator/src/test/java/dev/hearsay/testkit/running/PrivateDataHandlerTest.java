@@ -379,24 +379,6 @@ class PrivateDataHandlerTest {
   }
 
   @Test
-  void storeThatInheritsPurgeIsReportedWithTheMethodName() {
-    PrivateDataHandler handler =
-        handle(
-            new StoreWithoutUse() {
-              @Override
-              public void committed(ChannelId channel, long block, List<String> txIds) {}
-            });
-    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
-
-    handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));
-
-    assertThat(nodes.eventsOf(keeper).events(GossipEvent.Rejected.class))
-        .filteredOn(rejected -> rejected.reason() == Rejection.STORE_FAILED)
-        .singleElement()
-        .satisfies(rejected -> assertThat(rejected.detail()).contains("TransientStore.purge"));
-  }
-
-  @Test
   void aStoreThatStopsToWorkIsReportedOnce() {
     AtomicBoolean works = new AtomicBoolean();
     TransientStore sometimes =
@@ -622,6 +604,12 @@ class PrivateDataHandlerTest {
           @Override
           public void committed(ChannelId channel, long block, List<String> txIds) {
             store.committed(channel, block, txIds);
+          }
+
+          @Override
+          public void purge(
+              ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
+            throw new UnsupportedOperationException("this store cannot purge");
           }
         };
     store.put(CHANNEL, data("tx1", "alice"), new Lifetime(1_000, 0), new TextFormat());
