@@ -10,6 +10,8 @@ import dev.hearsay.domain.id.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +93,9 @@ public final class PemFile {
   /** Decodes a file as UTF-16 if it has that byte order mark, and as Latin-1 otherwise. */
   public static String text(Bytes file) {
     try (BOMInputStream in = withoutMark(file, UTF_16BE, UTF_16LE)) {
-      return new String(in.readAllBytes(), in.hasBOM() ? in.getBOMCharsetName() : "ISO-8859-1");
+      Charset charset =
+          in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.ISO_8859_1;
+      return new String(in.readAllBytes(), charset);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
