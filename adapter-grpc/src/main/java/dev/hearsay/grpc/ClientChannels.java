@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepaliveInterval the idle time after which a keepalive ping is sent
  * @param keepaliveTimeout how long to wait for the response to a keepalive ping
  * @param sizes the limits on received messages and flow control windows
+ * @param security the configured mode, which is used to explain failures
  */
 record ClientChannels(
     GrpcTransports transports,
@@ -38,7 +39,8 @@ record ClientChannels(
     Duration connectTimeout,
     Duration keepaliveInterval,
     Duration keepaliveTimeout,
-    GrpcLimits.Sizes sizes) {
+    GrpcLimits.Sizes sizes,
+    TransportSecurity security) {
 
   /** The initial window of a shared connection's streams, which usually carry only a header. */
   private static final int SHARED_STREAM_WINDOW = 32 * 1024;
@@ -128,7 +130,8 @@ record ClientChannels(
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(endpoint.text()).nameResolverFactory(resolver.factory());
     if (tls == null) {
-      builder.usePlaintext().intercept(new PlaintextHint());
+      String remedy = security instanceof TransportSecurity.Plaintext plain ? plain.remedy() : "";
+      builder.usePlaintext().intercept(new PlaintextHint(remedy));
     } else {
       builder.negotiationType(NegotiationType.TLS).sslContext(withServerName(tls, endpoint));
     }

@@ -45,7 +45,8 @@ final class GrpcConnector {
             settings.timeouts().dial(),
             settings.keepalive().clientInterval(),
             settings.keepalive().clientTimeout(),
-            settings.limits().sizes());
+            settings.limits().sizes(),
+            settings.security());
   }
 
   /**

@@ -88,7 +88,8 @@ public final class GrpcOrdererClient implements OrdererClient {
             settings.connectTimeout(),
             settings.keepaliveInterval(),
             settings.keepaliveTimeout(),
-            sizes);
+            sizes,
+            settings.security());
     this.connections = new OrdererConnections(channels, tls, OrdererConnections.IDLE_TIMEOUT);
   }
 

@@ -20,6 +20,11 @@ import io.grpc.Status;
  * connection, or answers with an alert, and gRPC reports neither clearly.
  */
 final class PlaintextHint implements ClientInterceptor {
+  private final String hint;
+
+  PlaintextHint(String remedy) {
+    this.hint = remedy.isEmpty() ? MAY_EXPECT_TLS : MAY_EXPECT_TLS + "; " + remedy;
+  }
 
   @Override
   public <Q, A> ClientCall<Q, A> interceptCall(
@@ -41,12 +46,12 @@ final class PlaintextHint implements ClientInterceptor {
     };
   }
 
-  private static Status explained(Status status) {
+  private Status explained(Status status) {
     String text = StatusText.of(status);
     return text.contains("Network closed for unknown reason")
             || text.contains("First received frame was not SETTINGS")
             || text.contains("Connection reset")
-        ? Status.UNAVAILABLE.withDescription("the connection was closed; " + MAY_EXPECT_TLS)
+        ? Status.UNAVAILABLE.withDescription("the connection was closed; " + hint)
         : status;
   }
 

@@ -7,8 +7,19 @@ import java.util.List;
 /** The security mode of a node's connections: plaintext or mutual TLS. */
 public sealed interface TransportSecurity {
 
-  /** Plaintext without TLS. The gossip handshake is not bound to the connection. */
-  record Plaintext() implements TransportSecurity {}
+  /**
+   * Plaintext without TLS. The gossip handshake is not bound to the connection.
+   *
+   * @param remedy how the user turns TLS on, or empty. It is added to the description of a failure
+   *     that a peer or orderer with TLS may have caused
+   */
+  record Plaintext(String remedy) implements TransportSecurity {
+
+    /** Creates the mode without a remedy. */
+    public Plaintext() {
+      this("");
+    }
+  }
 
   /**
    * TLS with certificates on both sides.

@@ -188,7 +188,13 @@ class OrdererConnectionsTest {
       Duration minute = Duration.ofMinutes(1);
       ClientChannels channels =
           new ClientChannels(
-              transports, HttpsProxy.at(""), minute, minute, minute, GrpcLimits.Sizes.DEFAULTS);
+              transports,
+              HttpsProxy.at(""),
+              minute,
+              minute,
+              minute,
+              GrpcLimits.Sizes.DEFAULTS,
+              new TransportSecurity.Plaintext());
       DeliverRequest request = DeliverRequest.from(CHANNEL, 0, Content.HEADERS);
       OrdererConnections.Connection connection =
           new OrdererConnections(channels, null, Duration.ZERO).acquire(orderer.orderer(), request);

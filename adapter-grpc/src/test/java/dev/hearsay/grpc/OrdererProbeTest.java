@@ -29,7 +29,13 @@ class OrdererProbeTest {
 
   private final ClientChannels channels =
       new ClientChannels(
-          transports, HttpsProxy.at(""), MINUTE, MINUTE, MINUTE, GrpcLimits.Sizes.DEFAULTS);
+          transports,
+          HttpsProxy.at(""),
+          MINUTE,
+          MINUTE,
+          MINUTE,
+          GrpcLimits.Sizes.DEFAULTS,
+          new TransportSecurity.Plaintext());
 
   @Test
   void lateConnectionCountsAsAFailureButStaysOpenUntilTheOrdererResponds()

@@ -19,8 +19,11 @@ class PlaintextHintTest {
   void dialToANodeWithTlsNamesTheSetting(@TempDir Path keys) {
     CommStation secured = nodes.secured(new TestAuthority(keys, "ca"), TestNodes.HOST);
 
-    assertThat(nodes.failedDial(nodes.startedPlaintext(), secured.endpoint()))
-        .contains("peer.tls.enabled");
+    CommStation plain =
+        nodes.started(TestNodes.settings(new TransportSecurity.Plaintext("set tls to true")));
+
+    assertThat(nodes.failedDial(plain, secured.endpoint()))
+        .contains("may use TLS", "set tls to true");
   }
 
   @Test
@@ -30,6 +33,6 @@ class PlaintextHintTest {
     CommStation client = nodes.startedPlaintext();
     stopped.comm().close();
 
-    assertThat(nodes.failedDial(client, endpoint)).doesNotContain("peer.tls.enabled");
+    assertThat(nodes.failedDial(client, endpoint)).doesNotContain("TLS");
   }
 }

@@ -86,7 +86,7 @@ final class TransportSection {
                     PeerKeys.TLS_ENABLED,
                     "set it to true, or to false if all peers send blocks as plain text"));
     if (!isEnabled) {
-      return new TransportSecurity.Plaintext();
+      return new TransportSecurity.Plaintext("set peer.tls.enabled to true");
     }
     KeyFiles server = new KeyFiles(required(PeerKeys.TLS_CERT), required(PeerKeys.TLS_KEY));
     return new TransportSecurity.MutualTls(

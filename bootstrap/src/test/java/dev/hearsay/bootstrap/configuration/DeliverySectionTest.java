@@ -47,7 +47,9 @@ class DeliverySectionTest extends ConfigFixture {
     assertThat(delivery.election()).isEqualTo(ElectionSettings.defaults());
     assertThat(delivery.patience()).isEqualTo(DeliverySettings.defaults());
     assertThat(settings.ordererTransport())
-        .isEqualTo(GrpcOrdererSettings.defaults(new TransportSecurity.Plaintext()));
+        .isEqualTo(
+            GrpcOrdererSettings.defaults(
+                new TransportSecurity.Plaintext("set peer.tls.enabled to true")));
     assertThat(delivery.gossipsBlocks()).isTrue();
     assertThat(overridden(delivery)).containsExactly(ORDERER);
   }
@@ -105,7 +107,10 @@ class DeliverySectionTest extends ConfigFixture {
     assertThat(settings.ordererTransport())
         .isEqualTo(
             new GrpcOrdererSettings(
-                new TransportSecurity.Plaintext(), seconds(3), seconds(70), seconds(7)));
+                new TransportSecurity.Plaintext("set peer.tls.enabled to true"),
+                seconds(3),
+                seconds(70),
+                seconds(7)));
     assertThat(delivery.gossipsBlocks()).isFalse();
   }
 

@@ -24,7 +24,8 @@ class TransportSectionTest extends ConfigFixture {
     assertThat(settings)
         .isEqualTo(
             GrpcSettings.defaults(
-                new Listen.OwnServer("0.0.0.0", 7051), new TransportSecurity.Plaintext()));
+                new Listen.OwnServer("0.0.0.0", 7051),
+                new TransportSecurity.Plaintext("set peer.tls.enabled to true")));
   }
 
   @Test

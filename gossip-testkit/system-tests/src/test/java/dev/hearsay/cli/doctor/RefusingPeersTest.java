@@ -2,6 +2,8 @@
 
 package dev.hearsay.cli.doctor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.RenewedFiles;
@@ -173,7 +175,11 @@ class RefusingPeersTest {
     network.startSecond(ownChannel());
     network.folder().with("peer.tls.enabled", "false");
 
-    network.examine(Clock.systemUTC()).assertFound(Problem.NO_GOSSIP_PEER, network.second().text());
+    var diagnosis = network.examine(Clock.systemUTC());
+
+    assertThat(diagnosis.mistakes()).containsExactly(Problem.NO_GOSSIP_PEER.key());
+    assertThat(diagnosis.text())
+        .contains(network.second().text(), "may use TLS", "Set `peer.tls.enabled` to `true`");
   }
 
   @Test

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class FailureText {
 
   /** Describes a server that has ended a plaintext connection without speaking the protocol. */
-  public static final String MAY_EXPECT_TLS =
-      "the other side may use TLS, but peer.tls.enabled is false on this node";
+  public static final String MAY_EXPECT_TLS = "the other side may use TLS, but this node does not";
 
   /** Describes a TLS handshake that did not finish in time on an open connection. */
   public static final String HANDSHAKE_TIMEOUT =
