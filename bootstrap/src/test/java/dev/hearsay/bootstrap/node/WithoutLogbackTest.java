@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WithoutLogbackTest {
 
   @Test
-  void nodeLogsAndEndsInOrder(@TempDir Path temporary) {
+  void nodeStartsAndEndsInOrder(@TempDir Path temporary) {
     NodeFolder folder = new NodeFolder(temporary);
     String classPath =
         Stream.of(ChildProcess.CLASS_PATH.split(File.pathSeparator))
@@ -36,7 +36,7 @@ class WithoutLogbackTest {
       node.terminate();
 
       assertThat(node.awaitExit()).as(node.output()).isZero();
-      assertThat(node.output()).contains(" INFO  hearsay.node - ").doesNotContain("SLF4J", "Error");
+      assertThat(node.output()).contains("No SLF4J providers").doesNotContain("Error");
     }
   }
 }

@@ -190,6 +190,7 @@ class OwnPluginsTest {
           mspConfigPath: %s
           listenAddress: 127.0.0.1:0
           address: 127.0.0.1:7051
+          tls: {enabled: false}
         %s
         """
             .formatted(peer.mspFolder(), more));

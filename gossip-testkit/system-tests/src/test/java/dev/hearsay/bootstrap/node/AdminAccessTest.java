@@ -174,7 +174,10 @@ class AdminAccessTest {
   @Tag("smoke")
   void withoutTlsOrTheTokenOnlyPublishingIsPossible() throws IOException {
     try (CommandInThread ignored = node()) {
-      Files.delete(token());
+      // The node would write a deleted token again.
+      Path token = token();
+      Files.delete(token);
+      Files.createDirectories(token.resolve("unreadable"));
       assertThat(ask("channel", "leave", "mychannel")).contains("requires hearsay.adminTls");
       assertThat(ask("channel", "join", blockOf("other"))).contains("requires hearsay.adminTls");
       assertThat(ask("status")).contains("requires hearsay.adminTls");

@@ -193,7 +193,10 @@ class OverrideTest {
     Injector node = Assembly.injector(node(Leadership.NONE));
     Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, ignored -> {}));
 
-    assertThat(Stream.concat(PORTS.stream(), PROCESS_PORTS.stream()).map(Binding::toString))
+    Stream<String> bound =
+        Stream.concat(PORTS.stream(), PROCESS_PORTS.stream()).map(Binding::toString);
+    // An application passes its ChannelStore to follow().
+    assertThat(Stream.concat(bound, Stream.of("ChannelStore")))
         .containsExactlyInAnyOrderElementsOf(documentedPorts("Driven"));
     assertThat(PORTS).allMatch(port -> node.getExistingBinding(Key.get(port.key())) != null);
     assertThat(PROCESS_PORTS)

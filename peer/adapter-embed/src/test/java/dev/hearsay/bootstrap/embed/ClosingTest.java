@@ -184,6 +184,7 @@ final class ClosingTest {
   private List<String> problems() {
     return Stream.concat(log.lines().stream(), libraryLog.lines().stream())
         .filter(line -> line.startsWith("WARN") || line.startsWith("ERROR"))
+        .filter(line -> !line.contains(" at node:7051 is dead")) // Only the node's peer logs this.
         .toList();
   }
 

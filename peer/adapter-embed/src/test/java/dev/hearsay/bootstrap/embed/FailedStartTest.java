@@ -11,6 +11,7 @@ import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import java.io.IOException;
@@ -158,6 +159,12 @@ final class FailedStartTest {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           beforeCall.accept(method.getName());
+          if (adapter instanceof MessageCryptoService service
+              && method.getName().equals("ledgerCrypto")) {
+            return service
+                .ledgerCrypto()
+                .map(ledger -> wrap(LedgerCrypto.class, ledger, beforeCall));
+          }
           try {
             return method.invoke(adapter, arguments);
           } catch (InvocationTargetException thrown) {

@@ -23,6 +23,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
@@ -115,12 +116,13 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
     row.behavior().check(this);
   }
 
-  /** A node never calls {@code pkiIdOf}. */
+  /** A node never calls {@code pkiIdOf}. The other exceptions only return a part of an adapter. */
   @Test
   void tableCoversThePorts() {
     Stream<String> untested =
         Stream.of(
                 MessageCryptoService.class,
+                LedgerCrypto.class,
                 SecurityAdvisor.class,
                 ChannelConfigurations.class,
                 Comm.class,
@@ -129,7 +131,8 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
             .map(Method::getName)
             .filter(name -> TABLE.stream().noneMatch(row -> row.methods().getLast().equals(name)));
 
-    assertThat(untested).containsExactly("pkiIdOf");
+    assertThat(untested)
+        .containsExactlyInAnyOrder("pkiIdOf", "ledgerCrypto", "certificateDates", "resolver");
   }
 
   // ---- The node recovers

@@ -34,6 +34,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
@@ -217,6 +218,10 @@ abstract class FaultyNodeFixture {
             return misbehave(method.getName());
           }
           called.add(method.getName());
+          if (adapter instanceof MessageCryptoService service
+              && method.getName().equals("ledgerCrypto")) {
+            return service.ledgerCrypto().map(ledger -> failing(LedgerCrypto.class, ledger));
+          }
           try {
             return method.invoke(adapter, arguments);
           } catch (InvocationTargetException thrown) {
