@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * no request. Every third one goes to the newest instead, so that a health check does not have to
  * wait for all the stalled clients before it.
  *
- * <p>An exchange is also interrupted if it runs for longer than the time limit. Interrupting an
- * exchange closes its connection, because the server uses interruptible channels.
+ * <p>An exchange is also interrupted if it runs for longer than the time limit. An event stream has
+ * no end, so its time limit starts again whenever it has been flushed. Interrupting an exchange
+ * closes its connection, because the server uses interruptible channels.
  */
 final class HttpExchangeExecutor implements Executor {
 
@@ -132,7 +134,7 @@ final class HttpExchangeExecutor implements Executor {
   /** Notes that the calling thread has read a request's headers, and is about to handle it. */
   synchronized void handling(HttpExchange exchange) {
     Running current = Objects.requireNonNull(running.get(Thread.currentThread()));
-    exchange.setStreams(new Body(exchange, current), null);
+    exchange.setStreams(new Body(exchange, current), new Response(exchange, current));
     current.exchange = exchange;
   }
 
@@ -159,6 +161,40 @@ final class HttpExchangeExecutor implements Executor {
       } finally {
         reader.isReadingBody = false;
       }
+    }
+  }
+
+  /** A response body that reveals when the client has accepted a part of an event stream. */
+  private final class Response extends FilterOutputStream {
+    private final HttpExchange exchange;
+    private final Running writer;
+
+    Response(HttpExchange exchange, Running writer) {
+      super(exchange.getResponseBody());
+      this.exchange = exchange;
+      this.writer = writer;
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void flush() throws IOException {
+      out.flush();
+      String type = exchange.getResponseHeaders().getFirst("Content-Type");
+      if (type != null && type.startsWith("text/event-stream")) {
+        synchronized (HttpExchangeExecutor.this) {
+          writer.checks = 0;
+        }
+      }
+    }
+
+    /** Does not flush first, which the server's stream refuses for a response without a body. */
+    @Override
+    public void close() throws IOException {
+      out.close();
     }
   }
 

@@ -48,7 +48,8 @@ public final class OperationsServer implements AutoCloseable {
    *
    * @param tls the TLS configuration, or null for plain HTTP
    * @param timeLimit the maximum time for reading a request, handling it and sending its response,
-   *     after which the connection is closed
+   *     after which the connection is closed. For an event stream, it is the maximum time between
+   *     two flushes
    * @param handlers the handlers, keyed by path. A path that ends with a slash matches all paths
    *     below it, and any other path must match exactly. Unmatched requests receive a 404 response.
    *     Handlers are called concurrently and do not need to close the exchange
