@@ -151,7 +151,7 @@ final class NodeMonitor implements AutoCloseable {
     state.putAll(
         MapRoutes.of(
             observer.nameOf(current.get().self().pkiId()),
-            new ObservedNodes(() -> observed().stream().toList()),
+            new ObservedNodes(() -> observed().stream().toList(), List.of(observer)),
             events));
     return AdminServer.start(
         listen,

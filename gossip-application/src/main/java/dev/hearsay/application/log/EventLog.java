@@ -18,7 +18,6 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.InlineListener;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,30 +50,6 @@ public final class EventLog implements InlineListener {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_TEXT_LENGTH = 200;
   private static final int MAX_REFUSAL_LENGTH = 600;
-
-  /**
-   * Rejections that occur in every healthy network. Typical causes are duplicates, late responses,
-   * a member that has stopped (which is logged separately), and a bootstrap address that points to
-   * this node.
-   */
-  private static final Set<Rejection> ROUTINE =
-      EnumSet.of(
-          Rejection.STALE_ALIVE,
-          Rejection.STALE_STATE_INFO,
-          Rejection.STALE_LEADERSHIP,
-          Rejection.KNOWN_BLOCK,
-          Rejection.OLD_BLOCK,
-          Rejection.EARLY_BLOCK,
-          Rejection.NOT_ELIGIBLE,
-          Rejection.CHANNEL_LEFT,
-          Rejection.UNKNOWN_MEMBER,
-          Rejection.UNREACHABLE,
-          Rejection.SELF_CONNECTION,
-          Rejection.UNSOLICITED,
-          Rejection.UNKNOWN_IDENTITY,
-          Rejection.UNKNOWN_CHANNEL,
-          Rejection.NOT_DISCLOSABLE,
-          Rejection.LINK_ENDED);
 
   private final Logger logger;
   private final LongSupplier elapsedNanos;
@@ -239,16 +214,8 @@ public final class EventLog implements InlineListener {
     }
   }
 
-  /**
-   * Returns whether rejections with this reason occur in every healthy network and need no
-   * attention.
-   */
-  public static boolean isUsual(Rejection reason) {
-    return ROUTINE.contains(reason);
-  }
-
   private boolean isRoutine(GossipEvent.Rejected event) {
-    return isUsual(event.reason())
+    return event.reason().isRoutine()
         || (event.reason() == Rejection.FOREIGN_IDENTITY
             && channels.isEmpty()
             && !CertificateRefusal.LOCAL_IDENTITY.isIn(event.detail()));

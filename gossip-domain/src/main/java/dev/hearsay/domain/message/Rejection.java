@@ -240,4 +240,32 @@ public enum Rejection {
           MISSING_PART;
     };
   }
+
+  /**
+   * Returns whether this reason occurs in every healthy network and needs no attention. Typical
+   * causes are duplicates, late responses, a member that has stopped, and a bootstrap address that
+   * points to the node itself.
+   */
+  public boolean isRoutine() {
+    return switch (this) {
+      case STALE_ALIVE,
+          STALE_STATE_INFO,
+          STALE_LEADERSHIP,
+          KNOWN_BLOCK,
+          OLD_BLOCK,
+          EARLY_BLOCK,
+          NOT_ELIGIBLE,
+          CHANNEL_LEFT,
+          UNKNOWN_MEMBER,
+          UNREACHABLE,
+          SELF_CONNECTION,
+          UNSOLICITED,
+          UNKNOWN_IDENTITY,
+          UNKNOWN_CHANNEL,
+          NOT_DISCLOSABLE,
+          LINK_ENDED ->
+          true;
+      default -> false;
+    };
+  }
 }

@@ -9,18 +9,18 @@ import dev.hearsay.http.map.Observation;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Forwards a simulation's events to the live map as they happen. */
 public final class SimulationObserver implements SimulationListener {
   private final Simulation simulation;
   private final Consumer<Observation> observations;
-  private final Set<Cause> causes = new HashSet<>();
+  private final Map<Cause, Long> counts = new HashMap<>();
   private long last;
 
-  /** The cause of a rejection. Only the first rejection with a given cause is forwarded. */
+  /** What the rejections of one group have in common. */
   private record Cause(String node, Rejection reason, String source) {}
 
   /** Creates an observer. The caller must add it to the simulation's listeners. */
@@ -31,6 +31,7 @@ public final class SimulationObserver implements SimulationListener {
 
   @Override
   public void started(SimulatedNode node) {
+    counts.keySet().removeIf(cause -> cause.node().equals(node.name()));
     add(
         node.pkiId(),
         new Observation.Started(node.name(), node.org(), node.self().internalEndpoint()));
@@ -52,8 +53,10 @@ public final class SimulationObserver implements SimulationListener {
       case GossipEvent.LedgerHeight ignored -> add(node, event);
       case GossipEvent.BlockDelivered ignored -> add(node, event);
       case GossipEvent.Rejected rejected -> {
-        if (causes.add(new Cause(node.name(), rejected.reason(), rejected.source()))) {
-          add(node, event);
+        Cause cause = new Cause(node.name(), rejected.reason(), rejected.source());
+        var group = new Observation.Rejections(rejected, counts.merge(cause, 1L, Long::sum));
+        if (group.isNews()) {
+          add(node.pkiId(), group);
         }
       }
       default -> {}

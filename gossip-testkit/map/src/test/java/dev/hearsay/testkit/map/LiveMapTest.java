@@ -61,6 +61,14 @@ class LiveMapTest {
     page.awaitText("viewer-name", network.name(node));
   }
 
+  /** Makes the first node discover a member that the map does not observe. */
+  private void meet(String name, String organization) {
+    server.send(
+        network.event(
+            0, "identity", Map.of("peer", id(99), "name", name, "organization", organization)));
+    server.send(network.event(0, "alive", Map.of("peer", id(99))));
+  }
+
   private String stateOf(int node) {
     return cell(node, 1);
   }
@@ -92,9 +100,7 @@ class LiveMapTest {
   @Test
   void namesFromTheNetworkAreTextAndNotMarkup() {
     String name = "<img src=x onerror=alert(1)>";
-    server.send(
-        network.event(
-            0, "identity", Map.of("peer", id(99), "name", name, "organization", "<b>Org</b>")));
+    meet(name, "<b>Org</b>");
 
     page.awaitText("nodes", name);
     page.awaitText("organizations", "<b>Org</b>");
@@ -104,9 +110,7 @@ class LiveMapTest {
   @Test
   void longNamesAreWholeInTheTableOfALaptopAndOfATelephone() {
     String name = "peer0.manufacturing.europe.example.com:7051";
-    server.send(
-        network.event(
-            0, "identity", Map.of("peer", id(99), "name", name, "organization", "Org1MSP")));
+    meet(name, "Org1MSP");
     page.awaitText("nodes", name);
 
     for (int width : new int[] {1280, 360}) {
@@ -123,9 +127,7 @@ class LiveMapTest {
 
   @Test
   void charactersThatReorderTextAreReplaced() {
-    server.send(
-        network.event(
-            0, "identity", Map.of("peer", id(99), "name", "a\u202Eb", "organization", "Org1MSP")));
+    meet("a\u202Eb", "Org1MSP");
 
     page.awaitText("nodes", "a\uFFFDb");
   }
@@ -214,14 +216,126 @@ class LiveMapTest {
   }
 
   @Test
-  void theViewOfANodeListsWhyItRejectedMessages() {
-    for (String reason : List.of("stale alive", "bad signature", "stale alive")) {
-      server.send(
-          network.event(0, "rejection", Map.of("reason", reason, "source", "", "detail", "")));
-    }
+  void unusualRejectionsStandOutWithTheirCountSourceAndDetail() {
+    reject("bad signature", id(1).substring(0, 60), false, 1);
+    reject("stale alive", "", true, 1);
+    reject("malformed message", "127.0.0.1", false, 1);
+    reject("bad signature", id(1).substring(0, 60), false, 2);
+
     choose(0);
 
-    page.awaitText("viewer-text", "most recent first: stale alive, bad signature");
+    page.awaitText("unusual", "2 times");
+    assertThat(page.text("unusual").lines())
+        .containsExactly(
+            "bad signature from peer0.org2, 2 times",
+            "<b>why</b>",
+            "malformed message from 127.0.0.1, 1 time",
+            "<b>why</b>");
+    assertThat(page.text("routine")).isEqualTo("Routine, as on every healthy node: stale alive.");
+  }
+
+  private void reject(String reason, String source, boolean isUsual, int count) {
+    Map<String, Object> fields =
+        Map.of(
+            "reason",
+            reason,
+            "source",
+            source,
+            "detail",
+            "<b>why</b>",
+            "usual",
+            isUsual,
+            "count",
+            count);
+    server.send(network.event(0, "rejection", fields));
+  }
+
+  @Test
+  void suspendedServerIsSaidNotToRespond() {
+    server.suspend(true);
+    page.awaitText("connection", "does not respond");
+    page.awaitText("viewer-text", "Last known state");
+
+    server.suspend(false);
+    page.awaitText("connection", "Live");
+  }
+
+  @Test
+  void selectionOfANodeThatANewNetworkLacksBecomesTheOverview() {
+    choose(5);
+
+    server.show(SampleNetwork.live(4, 2));
+
+    page.awaitText("viewer-text", "4 running");
+    assertThat(page.text("viewer-name")).isEqualTo("All nodes");
+  }
+
+  @Test
+  void viewOfANodeShowsOnlyItsOwnLinksAndHeights() {
+    server.send(network.event(1, "link", Map.of("link", "one-sided", "peer", id(0))));
+    server.send(network.event(0, "unlink", Map.of("link", "0-1", "peer", id(1))));
+    server.send(network.considerDead(0, 1));
+
+    choose(0);
+
+    page.awaitText("nodes", "dead: silent");
+    assertThat(page.text("links")).contains("is linked to").doesNotContain(network.name(1));
+    assertThat(List.of(cell(0, 2), cell(2, 2), cell(2, 4))).containsExactly("5", "", "");
+  }
+
+  @Test
+  void numberOnANodeOnlyGrowsWhileBlocksOvertakeTheAnimation() throws IOException {
+    for (int block = 5; block < 12; block++) {
+      network.publish(block);
+    }
+    server.replace(SampleNetwork.live(6, 2));
+
+    Object numbers =
+        page.evaluate(
+            """
+            (async () => {
+              const { looksOf } = await import('/map/appearance.js');
+              const { apply, stateOf } = await import('/map/state.js');
+              const { Spread } = await import('/map/spread.js');
+              const state = stateOf(await (await fetch('/network')).json());
+              const scene = { state, channel: 'mychannel', spread: new Spread(), faulty: new Set() };
+              const events = %s;
+              const numbers = [];
+              for (scene.now = 0; scene.now < 20000; scene.now += 50) {
+                const block = 5 + scene.now / 1000;
+                events.filter((event) => (event.block ?? event.height - 1) === block)
+                    .forEach((event) => apply(state, event));
+                scene.spread.update(state, scene.channel, scene.now, true);
+                numbers.push(looksOf(scene, '%s').number);
+              }
+              return [numbers.every((number, i) => number >= (numbers[i - 1] ?? 0)), numbers.at(-1)];
+            })()
+            """
+                .formatted(network.eventsAsJson(), id(5)));
+
+    assertThat(numbers).isEqualTo(List.of(true, 11));
+  }
+
+  @Test
+  void nodeWithARenewedCertificateAppearsOnceAndStaysSelected() {
+    choose(3);
+    server.send(network.stop(3));
+    Map<String, Object> renewed = Map.of("name", network.name(3), "organization", "Org2MSP");
+    server.send(network.event(77, "started", renewed));
+    server.send(network.considerDead(0, 3));
+
+    await().atMost(Duration.ofMinutes(3)).until(() -> page.text("nodes").contains("unknown"));
+
+    assertThat(page.evaluate("document.getElementById('nodes').rows.length")).isEqualTo(6);
+    assertThat(stateOf(77)).isEqualTo("self");
+  }
+
+  @Test
+  void partsOfTheUrlThatCannotBeFollowedAreNamed() {
+    page.evaluate("location.hash = '#time=2m&node=peer9&nod=x'");
+
+    page.awaitText("problem", "No node on the map is named \"peer9\"");
+    assertThat(page.text("problem")).contains("A live map cannot show another time", "\"nod\"");
   }
 
   @Test

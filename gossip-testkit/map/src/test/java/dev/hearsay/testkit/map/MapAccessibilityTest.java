@@ -113,12 +113,13 @@ class MapAccessibilityTest {
 
     Map<String, Object> guest = Map.of("peer", id(9), "name", "guest", "organization", "Org1MSP");
     server.send(network.event(0, "identity", guest));
+    server.send(network.event(0, "alive", Map.of("peer", id(9))));
     page.awaitText("nodes", "guest");
     assertThat(keyboard.focused()).isEqualTo("button peer1.org1");
 
     keyboard.use("button guest");
     server.send(network.event(0, "forgotten", Map.of("peer", id(9))));
-    page.awaitText("viewer-text", "2 running;");
+    await().atMost(Duration.ofMinutes(3)).until(() -> !page.text("nodes").contains("guest"));
     assertThat(keyboard.focused()).isEqualTo("button peer0.org1");
   }
 

@@ -117,7 +117,8 @@ class MapLayoutTest {
             const labels = [];
             context.fillText = (text) => text && labels.push({ text, scale: context.getTransform().a });
             const nodes = names.map((name, i) => ({ id: `${i}`, name, organization: /org\\d+/.exec(name)[0] }));
-            picture.draw({ state: stateOf({ nodes, views: [] }), spread: new Spread(), faulty: new Set(),
+            const views = nodes.map(({ id }) => ({ node: id, alive: [], dead: [], links: [], heights: {} }));
+            picture.draw({ state: stateOf({ nodes, views }), spread: new Spread(), faulty: new Set(),
                 notes: new Map(nodes.map(({ id }) => [id, []])), noteLines: 2 });
             canvas.remove();
             return { picture, labels };

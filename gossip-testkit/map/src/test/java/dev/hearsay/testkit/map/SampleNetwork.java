@@ -2,6 +2,8 @@
 
 package dev.hearsay.testkit.map;
 
+import com.fasterxml.jackson.jr.ob.JSON;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +67,7 @@ final class SampleNetwork {
   Map<String, Object> network() {
     Map<String, Object> network = new HashMap<>();
     network.put("live", live);
+    network.put("run", String.valueOf(System.identityHashCode(this)));
     network.put("begin", "2026-01-01T10:00:00Z");
     network.put("now", millis);
     network.put("last", events.size());
@@ -171,5 +174,9 @@ final class SampleNetwork {
     event.remove("node");
     event.put("nodes", affected.stream().map(SampleNetwork::id).toList());
     return this;
+  }
+
+  String eventsAsJson() throws IOException {
+    return JSON.std.asString(events());
   }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the live map with a network that a test makes up. */
@@ -29,6 +30,7 @@ final class SampleServer implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Map<String, Object>> events = new ArrayList<>();
   private int disconnections;
+  private volatile boolean isSuspended;
   private final HttpServer server;
   private volatile Map<String, Object> network = Map.of();
   private volatile List<Map<String, Object>> timeline = List.of();
@@ -76,13 +78,25 @@ final class SampleServer implements AutoCloseable {
     notifyAll();
   }
 
-  /** The event at this index as soon as it is there; null if the connection is to end. */
+  /** Keeps the connection open, but stops or resumes the comments that are a sign of life. */
+  void suspend(boolean isSuspended) {
+    this.isSuspended = isSuspended;
+  }
+
+  /**
+   * Returns the event at this index, an empty map if there is none within a second, or null if the
+   * connection is to end.
+   */
   private synchronized @Nullable Map<String, Object> next(int index, int connection)
       throws InterruptedException {
-    while (connection == disconnections && index >= events.size()) {
-      wait();
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    while (connection == disconnections && index >= events.size() && System.nanoTime() - end < 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
-    return connection == disconnections ? events.get(index) : null;
+    if (connection != disconnections) {
+      return null;
+    }
+    return index < events.size() ? events.get(index) : Map.of();
   }
 
   private synchronized int connection() {
@@ -97,8 +111,11 @@ final class SampleServer implements AutoCloseable {
       int connection = connection();
       int sent = 0;
       for (var event = next(sent, connection); event != null; event = next(sent, connection)) {
-        sent++;
-        String text = "id: " + event.get("number") + "\ndata: " + JSON.std.asString(event) + "\n\n";
+        String text = isSuspended ? "" : ":\n\n";
+        if (!event.isEmpty()) {
+          sent++;
+          text = "id: " + event.get("number") + "\ndata: " + JSON.std.asString(event) + "\n\n";
+        }
         body.write(text.getBytes(StandardCharsets.UTF_8));
         body.flush();
       }

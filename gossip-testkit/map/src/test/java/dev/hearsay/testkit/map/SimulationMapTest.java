@@ -81,6 +81,31 @@ class SimulationMapTest {
   }
 
   @Test
+  void restartedServerReplacesTheRun() {
+    server.fail();
+    page.awaitText("connection", "Connection lost");
+
+    SampleNetwork other = SampleNetwork.simulation(4, 2);
+    other.at(0).form().at(3_000);
+    server.show(other);
+
+    page.awaitText("clock", "of 3.00 s");
+    page.awaitText("viewer-text", "4 running");
+  }
+
+  @Test
+  void timeInTheUrlHasAnyUnitOrIsSaidToBeWrong() {
+    page.evaluate("location.hash = '#time=0.1m500ms'");
+    page.awaitText("clock", "6.50 s of");
+
+    page.evaluate("location.hash = '#time=2m'");
+    page.awaitText("problem", "The simulation ends at 10.0 s, before 2m.");
+
+    page.evaluate("location.hash = '#time=soon'");
+    page.awaitText("problem", "\"soon\" is not a time");
+  }
+
+  @Test
   void goingBackRestoresTheEarlierState() {
     seek(3_000);
     page.awaitText("block", "Block 5");

@@ -4,7 +4,6 @@ package dev.hearsay.testkit.commit;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.log.EventLog;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
@@ -59,7 +58,7 @@ final class MixedBlockSizesTest {
 
   private static boolean isFault(GossipEvent event) {
     return switch (event) {
-      case GossipEvent.Rejected rejected -> !EventLog.isUsual(rejected.reason());
+      case GossipEvent.Rejected rejected -> !rejected.reason().isRoutine();
       case GossipEvent.Dropped dropped -> dropped.reason() != Rejection.UNREACHABLE;
       default -> event instanceof GossipEvent.MemberDead;
     };

@@ -14,7 +14,6 @@ import dev.hearsay.bootstrap.lab.LocalWiring;
 import dev.hearsay.http.admin.MapRoutes;
 import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.http.report.EventFeed;
-import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NetworkPlan;
 import dev.hearsay.testkit.map.Chromium;
@@ -73,8 +72,7 @@ class MapPicturesTest {
     try (LocalNetwork network =
             new LocalNetwork(
                 plan, new LocalWiring(links, new BcCryptoSource()), slot -> List.of(), feed);
-        MapServer server =
-            MapServer.start(0, MapRoutes.of("demo", new ObservedNodes(network::observed), feed))) {
+        MapServer server = MapServer.start(0, MapRoutes.of("demo", network.observed(), feed))) {
       long ignored = network.start();
       await().atMost(Duration.ofMinutes(1)).until(() -> network.channelProgress().isComplete());
       var blocks = network.blockMaker();

@@ -49,7 +49,7 @@ class ServedMapTest {
   @Test
   void aRunningNetworkIsShownWithItsEvents() {
     EventFeed feed = new EventFeed(100);
-    NetworkReport empty = new NetworkReport(List.of(), List.of());
+    NetworkReport empty = new NetworkReport(List.of(), List.of(), List.of());
     var json = new ObservationJson(PkiId::toString);
     try (var server = MapServer.start(0, MapRoutes.of("demo", () -> empty, json, feed))) {
       page.open(URI.create(server.url()));

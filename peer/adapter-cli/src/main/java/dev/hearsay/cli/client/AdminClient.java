@@ -62,7 +62,6 @@ public final class AdminClient implements AutoCloseable {
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** This timeout is longer than the time for which a node keeps an event stream open. */
   private static final Duration STREAM_TIMEOUT = Duration.ofMinutes(2);
 
   private final Duration queryTimeout;
@@ -140,21 +139,34 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Streams the node's new events as they happen. Returns when the stream times out or when the
-   * node closes the connection. The node closes every event stream after a while.
+   * Streams the node's new events as they happen. Returns when the node closes the connection, or
+   * has sent nothing for two minutes.
    *
    * @param onEvent called for each event
    * @throws AdminException if the node does not respond
    */
   public void follow(Consumer<Map<String, Object>> onEvent) throws InterruptedException {
+    follow(STREAM_TIMEOUT, () -> {}, onEvent);
+  }
+
+  /**
+   * Streams events like {@link #follow(Consumer)}. A running node sends something every second.
+   *
+   * @param silence how long to wait for the next line
+   * @param onOpen called once no further event can be missed
+   */
+  public void follow(Duration silence, Runnable onOpen, Consumer<Map<String, Object>> onEvent)
+      throws InterruptedException {
     CompletableFuture<HttpResponse<InputStream>> response =
         http.sendAsync(
             prepared(HttpRequest.newBuilder(uri("/events")).GET().build()),
             BodyHandlers.ofInputStream());
     try (ResponseBody events =
         new ResponseBody(
-            response.get(queryTimeout.toMillis(), TimeUnit.MILLISECONDS).body(), STREAM_TIMEOUT)) {
+            response.get(queryTimeout.toMillis(), TimeUnit.MILLISECONDS).body(), silence)) {
+      onOpen.run();
       for (String line = next(events); line != null; line = next(events)) {
+        events.restartTimeout();
         if (line.startsWith(DATA)) {
           onEvent.accept(parse(line.substring(DATA.length())));
         }
@@ -174,7 +186,7 @@ public final class AdminClient implements AutoCloseable {
     } catch (ProtocolException e) {
       throw tooLong(e);
     } catch (IOException closed) {
-      return null; // The node closes every stream after a while.
+      return null; // The caller cannot tell a broken stream from a closed one, and need not.
     }
   }
 

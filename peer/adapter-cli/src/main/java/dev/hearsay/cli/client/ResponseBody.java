@@ -28,15 +28,26 @@ final class ResponseBody implements AutoCloseable {
   private static final ScheduledExecutorService TIMER = Threads.timer("http-timer");
 
   private final InputStream in;
-  private final Future<?> limit;
+  private final Duration timeout;
+  private Future<?> limit;
   private volatile boolean timedOut;
 
   ResponseBody(InputStream in, Duration timeout) {
     this.in = new BufferedInputStream(in);
-    this.limit = TIMER.schedule(this::interrupt, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    this.timeout = timeout;
+    this.limit = startTimeout();
   }
 
-  /** Aborts a read that is blocked in another thread. */
+  private Future<?> startTimeout() {
+    return TIMER.schedule(this::interrupt, timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Allows the whole timeout for what follows. */
+  void restartTimeout() {
+    limit.cancel(false);
+    limit = startTimeout();
+  }
+
   private void interrupt() {
     timedOut = true;
     closeInput();

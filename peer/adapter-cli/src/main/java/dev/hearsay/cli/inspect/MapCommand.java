@@ -3,6 +3,7 @@
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.TlsOptions;
@@ -59,9 +60,7 @@ public final class MapCommand extends BaseCommand {
         Closer closer = new Closer()) {
       List<NodeWatcher> nodes =
           addresses.stream()
-              .map(address ->
-                  TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, commandLine()), tls))
-              .map(client -> closer.register(new NodeWatcher(client)))
+              .map(address -> closer.register(new NodeWatcher(address, connect(address))))
               .toList();
       requireResponse(nodes);
       MapHost.Page page =
@@ -79,6 +78,10 @@ public final class MapCommand extends BaseCommand {
     } catch (InterruptedException stopped) {
       return ExitCodes.SUCCESS;
     }
+  }
+
+  private AdminClient connect(String address) {
+    return TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, commandLine()), tls);
   }
 
   /**

@@ -17,19 +17,31 @@ import java.util.function.Consumer;
  */
 final class NodeWatcher implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration SILENCE = Duration.ofSeconds(5);
 
+  /** Makes the pages fetch the current state again. */
+  private static final Map<String, Object> LOST = Map.of("type", "lost");
+
+  private final String address;
   private final AdminClient client;
   private final ExecutorService reader = Threads.pool("remote-node", 1);
 
-  /** The last known state, which is empty until the first response. */
+  /** The last response to {@code GET /network}, which is empty until the first response. */
   private volatile Map<String, Object> network = Map.of();
 
+  /** Set by each response, and cleared when an attempt to stream events has ended. */
+  private volatile boolean responds;
+
   /** Creates a watcher that takes ownership of the client. */
-  NodeWatcher(AdminClient client) {
+  NodeWatcher(String address, AdminClient client) {
+    this.address = address;
     this.client = client;
   }
 
-  /** Starts passing the node's events to a consumer. */
+  /**
+   * Starts passing the node's events to a consumer. The consumer gets a {@code lost} event whenever
+   * the node starts or stops responding.
+   */
   void follow(Consumer<Map<String, Object>> events) {
     reader.execute(() -> {
       try {
@@ -46,28 +58,48 @@ final class NodeWatcher implements AutoCloseable {
   private void followUntilGone(Consumer<Map<String, Object>> events) throws InterruptedException {
     try {
       refresh();
-      client.follow(events);
+      client.follow(SILENCE, () -> events.accept(LOST), events);
     } catch (AdminException gone) {
-      // The map keeps the nodes, but not the view of a node that no longer responds.
-      network = Map.of("nodes", network.getOrDefault("nodes", List.of()));
+      // The next attempt follows shortly.
+    }
+    if (responds) {
+      responds = false;
+      events.accept(LOST);
     }
   }
 
   /** Fetches the node's current state. */
   void refresh() throws InterruptedException {
     network = client.get("/network");
+    responds = true;
   }
 
-  /** Returns the node's current state, or its last known state if it does not respond. */
+  /** Returns the node's current state, or a report that it does not respond. */
   Map<String, Object> network() {
     try {
-      refresh();
+      if (responds) {
+        refresh();
+        return network;
+      }
     } catch (AdminException gone) {
-      // The next call tries again.
+      // The event stream is about to end as well.
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
-    return network;
+    return silence();
+  }
+
+  /** Returns the descriptions that the node last reported, without its outdated view. */
+  private Map<String, Object> silence() {
+    Map<String, Object> last = network;
+    Map<String, Object> silent =
+        last.get("views") instanceof List<?> views
+                && !views.isEmpty()
+                && views.getFirst() instanceof Map<?, ?> view
+                && view.get("node") instanceof String id
+            ? Map.of("address", address, "node", id)
+            : Map.of("address", address);
+    return Map.of("nodes", last.getOrDefault("nodes", List.of()), "silent", List.of(silent));
   }
 
   @Override

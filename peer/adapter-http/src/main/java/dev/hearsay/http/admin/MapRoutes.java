@@ -62,6 +62,7 @@ public final class MapRoutes {
     json.put("last", last);
     json.put("nodes", report.nodes());
     json.put("views", report.views());
+    json.put("silent", report.silent());
     return json;
   }
 }

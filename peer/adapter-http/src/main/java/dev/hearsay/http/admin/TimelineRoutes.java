@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** The routes for the live map of a finished simulation: the page and the complete timeline. */
 public final class TimelineRoutes {
@@ -28,17 +29,19 @@ public final class TimelineRoutes {
       String title, Duration length, List<Observation> observations) {
     ObservationJson json = new ObservationJson(PkiId::toString);
     Map<String, HttpHandler> handlers = new TreeMap<>(MapPage.handlers());
-    handlers.put("/network", ReadOnly.json(() -> network(title, length)));
+    UUID run = UUID.randomUUID(); // Tells a page that a restarted server has another simulation.
+    handlers.put("/network", ReadOnly.json(() -> network(title, length, run)));
     handlers.put(
         "/timeline",
         ReadOnly.json(() -> Map.of("events", observations.stream().map(json::of).toList())));
     return handlers;
   }
 
-  private static Map<String, Object> network(String title, Duration length) {
+  private static Map<String, Object> network(String title, Duration length, UUID run) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("live", false);
     json.put("title", title);
+    json.put("run", run.toString());
     json.put("begin", Instant.EPOCH.toString());
     json.put("now", 0);
     json.put("end", length.toMillis());

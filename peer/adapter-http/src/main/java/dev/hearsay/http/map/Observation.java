@@ -78,6 +78,19 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
   /** The node has rejected a message. */
   public record Refused(long message, Rejection reason, String detail) implements Subject {}
 
+  /**
+   * The node has reported a rejection.
+   *
+   * @param count the number of its rejections with the same reason and source so far
+   */
+  public record Rejections(GossipEvent.Rejected last, long count) implements Subject {
+
+    /** Returns whether to show this rejection. A routine one is shown only the first time. */
+    public boolean isNews() {
+      return count == 1 || !last.reason().isRoutine();
+    }
+  }
+
   /** An event received from another process, represented by the fields of its JSON object. */
   public record Forwarded(Map<String, Object> fields) implements Subject {}
 

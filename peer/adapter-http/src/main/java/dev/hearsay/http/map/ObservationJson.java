@@ -83,9 +83,24 @@ public final class ObservationJson {
         json.put("reason", EnumText.of(reason));
         json.put("detail", detail);
       }
+      case Observation.Rejections rejections -> {
+        json.put("type", "rejection");
+        json.putAll(fieldsOf(rejections));
+      }
       case Observation.Forwarded(var fields) -> fields.forEach(json::putIfAbsent);
       case Observation.Reported(GossipEvent event) -> addEvent(event, json);
     }
+    return json;
+  }
+
+  /** Returns the fields that a group of rejections has, both in an event and in a snapshot. */
+  public static Map<String, Object> fieldsOf(Observation.Rejections rejections) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("reason", EnumText.of(rejections.last().reason()));
+    json.put("source", rejections.last().source());
+    json.put("detail", rejections.last().detail());
+    json.put("usual", rejections.last().reason().isRoutine());
+    json.put("count", rejections.count());
     return json;
   }
 
@@ -139,12 +154,6 @@ public final class ObservationJson {
         }
         json.put("route", EnumText.of(block.route()));
         json.put("bytes", block.bytes());
-      }
-      case GossipEvent.Rejected rejected -> {
-        json.put("type", "rejection");
-        json.put("reason", EnumText.of(rejected.reason()));
-        json.put("source", rejected.source());
-        json.put("detail", rejected.detail());
       }
       default -> json.put("type", "other");
     }

@@ -6,10 +6,16 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.ObservationJson;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -18,33 +24,46 @@ import java.util.stream.Stream;
  *
  * @param nodes all nodes that are known to at least one observed node
  * @param views the view of each observed node
+ * @param silent the observed nodes in other processes that do not respond
  */
-public record NetworkReport(List<Map<String, Object>> nodes, List<Map<String, Object>> views) {
+public record NetworkReport(
+    List<Map<String, Object>> nodes,
+    List<Map<String, Object>> views,
+    List<Map<String, Object>> silent) {
 
   /** Makes unmodifiable copies of the lists. */
   public NetworkReport {
     nodes = List.copyOf(nodes);
     views = List.copyOf(views);
+    silent = List.copyOf(silent);
   }
 
   /** Returns a snapshot of the given nodes' views. */
-  static NetworkReport of(Collection<ObservedNode> observed) {
+  static NetworkReport of(Collection<ObservedNode> observed, Collection<NodeObserver> observers) {
     Nodes known = new Nodes();
     List<Map<String, Object>> views = observed.stream().map(known::view).toList();
-    return new NetworkReport(List.copyOf(known.nodes.values()), views);
+    observers.forEach(known::addIfStopped);
+    return new NetworkReport(List.copyOf(known.nodes.values()), views, List.of());
   }
 
   /**
    * Merges the reports of other processes. If several report the same node, the first description
-   * is used.
+   * with an organization is used.
    *
-   * @param reports JSON objects with the fields {@code nodes} and {@code views}
+   * @param reports JSON objects with the fields {@code nodes}, {@code views} and {@code silent}
    */
   public static NetworkReport merge(List<Map<String, Object>> reports) {
     Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
     objectsIn(reports, "nodes")
-        .forEach(node -> nodes.putIfAbsent(String.valueOf(node.get("id")), node));
-    return new NetworkReport(List.copyOf(nodes.values()), objectsIn(reports, "views").toList());
+        .forEach(node ->
+            nodes.merge(
+                String.valueOf(node.get("id")),
+                node,
+                (first, next) -> "".equals(first.get("organization")) ? next : first));
+    return new NetworkReport(
+        List.copyOf(nodes.values()),
+        objectsIn(reports, "views").toList(),
+        objectsIn(reports, "silent").toList());
   }
 
   @SuppressWarnings("unchecked") // JSON objects have string keys.
@@ -83,7 +102,21 @@ public record NetworkReport(List<Map<String, Object>> nodes, List<Map<String, Ob
           .orderers()
           .forEach((channel, orderer) -> orderers.put(channel.toString(), orderer.text()));
       json.put("orderers", orderers);
+      json.put("reasons", reasons(summary.dead(), node.observer()));
+      json.put("rejections", rejections(node.observer()));
       return json;
+    }
+
+    private void addIfStopped(NodeObserver observer) {
+      observer
+          .descriptionIfStopped()
+          .ifPresent(stopped -> {
+            Map<String, Object> json = node(observer.node());
+            json.put("name", stopped.name());
+            json.put("organization", stopped.org().mspId());
+            json.put("endpoint", stopped.endpoint().text());
+            json.put("running", false);
+          });
     }
 
     private Map<String, Object> node(PkiId id) {
@@ -103,6 +136,29 @@ public record NetworkReport(List<Map<String, Object>> nodes, List<Map<String, Ob
     private void located(NetworkMember member) {
       node(member.pkiId()).put("endpoint", member.preferredEndpoint().text());
     }
+  }
+
+  /** Returns why each of the given members was declared dead, as far as that is still known. */
+  private static Map<String, Object> reasons(Collection<PkiId> dead, NodeObserver observer) {
+    Map<String, Object> reasons = new LinkedHashMap<>();
+    for (PkiId member : dead) {
+      observer.lastState(member).ifPresent(decision -> reasons.put(id(member), decision.reason()));
+    }
+    return reasons;
+  }
+
+  /** Returns the recent rejections, newest first, with only one group for each routine reason. */
+  private static List<Map<String, Object>> rejections(NodeObserver observer) {
+    Set<Rejection> listed = EnumSet.noneOf(Rejection.class);
+    List<Map<String, Object>> rejections = new ArrayList<>();
+    for (RecentRejections.Repeated group : observer.rejections()) {
+      Rejection reason = group.last().reason();
+      if (!reason.isRoutine() || listed.add(reason)) {
+        rejections.add(
+            ObservationJson.fieldsOf(new Observation.Rejections(group.last(), group.count())));
+      }
+    }
+    return rejections;
   }
 
   private static Map<String, Object> link(NodeObserver.OpenLink link) {

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Uses the events that a node reports to track the node's links, its recent rejections, and its
@@ -39,6 +40,8 @@ public final class NodeObserver implements InlineListener {
   private final Map<ChannelId, Endpoint> orderers = new ConcurrentHashMap<>();
   private final RecentRejections rejections = new RecentRejections();
   private volatile PkiId node = PkiId.NONE;
+  private volatile Observation.@Nullable Started description;
+  private volatile boolean isStopped;
   private volatile Instant started = Instant.EPOCH;
   private volatile Function<PkiId, Optional<String>> certificates = peer -> Optional.empty();
 
@@ -74,12 +77,15 @@ public final class NodeObserver implements InlineListener {
     node = self.pkiId();
     started = clock.instant();
     learn(node);
-    feed.add(node, new Observation.Started(nameOf(node), self.org(), self.internalEndpoint()));
+    description = new Observation.Started(nameOf(node), self.org(), self.internalEndpoint());
+    isStopped = false;
+    feed.add(node, description);
   }
 
   /** Records that the node has stopped. */
   public void stopped() {
     links.clear();
+    isStopped = true;
     feed.add(node, new Observation.Stopped());
   }
 
@@ -90,8 +96,9 @@ public final class NodeObserver implements InlineListener {
       case GossipEvent.MessageReceived received ->
           count(received.peer(), Traffic::received, received.bytes());
       case GossipEvent.Rejected rejected -> {
-        if (rejections.add(rejected, clock.instant())) {
-          report(event);
+        var group = new Observation.Rejections(rejected, rejections.add(rejected, clock.instant()));
+        if (group.isNews()) {
+          feed.add(node, group);
         }
       }
       case GossipEvent.DialFailed failed ->
@@ -167,6 +174,15 @@ public final class NodeObserver implements InlineListener {
   }
 
   // ---- Queries
+
+  PkiId node() {
+    return node;
+  }
+
+  /** Returns how the node described itself when it last started, if it has stopped since. */
+  Optional<Observation.Started> descriptionIfStopped() {
+    return isStopped ? Optional.ofNullable(description) : Optional.empty();
+  }
 
   /** Returns the time at which the node was started. */
   public Instant started() {

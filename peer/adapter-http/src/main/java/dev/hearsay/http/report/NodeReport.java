@@ -4,7 +4,6 @@ package dev.hearsay.http.report;
 
 import dev.hearsay.application.history.ChannelProgress;
 import dev.hearsay.application.history.ChannelProgress.Task;
-import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.operate.ChannelStatus;
 import dev.hearsay.application.peer.WorkMeter.Reading;
@@ -301,7 +300,7 @@ public final class NodeReport {
     json.put("reason", EnumText.of(last.reason()));
     json.put("source", observer.nameOf(last.source()));
     json.put("detail", last.detail());
-    json.put("usual", EventLog.isUsual(last.reason()));
+    json.put("usual", last.reason().isRoutine());
     json.put("count", entry.count());
     return json;
   }

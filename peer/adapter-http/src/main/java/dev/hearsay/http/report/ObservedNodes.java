@@ -6,18 +6,25 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** The nodes that are currently running in this process. */
+/** The nodes of this process. */
 public final class ObservedNodes {
   private final Supplier<? extends Collection<ObservedNode>> running;
+  private final Collection<NodeObserver> observers;
 
-  /** Creates a live view of the nodes that {@code running} returns. */
-  public ObservedNodes(Supplier<? extends Collection<ObservedNode>> running) {
+  /**
+   * Creates a live view of the nodes that {@code running} returns.
+   *
+   * @param observers the observers of all nodes, including the nodes that have stopped
+   */
+  public ObservedNodes(
+      Supplier<? extends Collection<ObservedNode>> running, Collection<NodeObserver> observers) {
     this.running = running;
+    this.observers = observers;
   }
 
   /** Returns the nodes' views of their network. */
   public NetworkReport report() {
-    return NetworkReport.of(running.get());
+    return NetworkReport.of(running.get(), observers);
   }
 
   /**

@@ -28,12 +28,13 @@ final class RecentRejections {
    */
   record Repeated(GossipEvent.Rejected last, Instant time, long count) {}
 
-  /** Adds a rejection, and returns whether it is the first with this reason and source. */
-  synchronized boolean add(GossipEvent.Rejected event, Instant now) {
+  /** Adds a rejection, and returns how many there have been with this reason and source. */
+  synchronized long add(GossipEvent.Rejected event, Instant now) {
     Cause cause = new Cause(event.reason(), event.source());
     Repeated before = entries.remove(cause);
-    entries.put(cause, new Repeated(event, now, before == null ? 1 : before.count() + 1));
-    return before == null;
+    long count = before == null ? 1 : before.count() + 1;
+    entries.put(cause, new Repeated(event, now, count));
+    return count;
   }
 
   /** Returns all retained groups, newest first. */

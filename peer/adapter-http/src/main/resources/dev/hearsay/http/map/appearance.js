@@ -31,13 +31,14 @@ function bodyOf(scene, id, seen) {
   if (seen === "stopped" || seen === "dead") {
     return "dead";
   }
-  if (seen === "unknown") {
+  if (seen === "unknown" || seen === "not responding") {
     return "unknown";
   }
   if (id === forger) {
     return "forging";
   }
-  if (isPlain) {
+  // Only a node's own reports say whether it has a block.
+  if (isPlain || (spread.block && !state.views.has(id))) {
     return "plain";
   }
   return spread.block && hasBlock(state, spread.block, id) && !isOnItsWay(scene, id) ? "full" : "empty";
@@ -48,11 +49,18 @@ function isOnItsWay({ spread, now }, id) {
   return Boolean(spread.block?.arrivals.has(id)) && spread.progress(id, now) < 1;
 }
 
-/** Returns the number of the last block in a node's ledger, excluding a block whose arrival is still being animated. */
+/** Returns the number of the last block in a node's ledger, excluding the blocks that have yet to be animated. */
 function latestBlock(scene, id) {
   const { state, channel, spread } = scene;
-  const latest = state.views.get(id)?.heights.get(channel) - 1;
-  return latest === spread.block?.number && isOnItsWay(scene, id) ? latest - 1 : latest;
+  const traced = spread.block?.number;
+  const isStillToCome = (number) =>
+    state.blocks.get(`${channel}/${number}`)?.arrivals.get(id)?.from &&
+    (number > traced || (number === traced && isOnItsWay(scene, id)));
+  let latest = state.views.get(id)?.heights.get(channel) - 1;
+  while (isStillToCome(latest)) {
+    latest--;
+  }
+  return latest;
 }
 
 /** Returns the lines below a node's name, as a list of {text, colour, isBold, bar}. */
@@ -63,7 +71,7 @@ export function remarksOf(scene, id) {
 function remarkOf(scene, id) {
   const { state, channel, observer, spread, hidesDoubts } = scene;
   const seen = seenAs(scene, id);
-  if (["stopped", "dead", "unknown", "disputed"].includes(seen)) {
+  if (["stopped", "dead", "unknown", "disputed", "not responding"].includes(seen)) {
     return { text: seen, colour: seen === "unknown" ? undefined : "--dead" };
   }
   const doubts = observer || hidesDoubts ? 0 : opinions(state, id).dead.length;

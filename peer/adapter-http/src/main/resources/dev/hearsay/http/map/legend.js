@@ -39,6 +39,10 @@ const ENTRIES = {
   full: { body: "full", text: ({ traced }) => `has ${traced}` },
   empty: { body: "empty", text: ({ traced }) => `does not have ${traced}` },
   number: { ...node({ body: "full", number: 1 }, 9), text: () => "number of its latest block" },
+  height: {
+    ...node({ body: "full", number: 1 }, 9),
+    text: () => "its latest block; the height is one more because it also counts block 0",
+  },
   first: { ...arrow("first"), text: () => "first copy" },
   redundant: { ...arrow("redundant"), text: () => "redundant copy" },
   part: { ...arrow("part"), text: () => "parts from the publisher" },

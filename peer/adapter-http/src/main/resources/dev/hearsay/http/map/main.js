@@ -4,16 +4,18 @@ import { curveOf, showChart } from "./chart.js";
 import { Chooser } from "./chooser.js";
 import { connect } from "./connection.js";
 import { Controls } from "./controls.js";
+import { quoted, readFragment } from "./fragment.js";
 import { showLegend } from "./legend.js";
 import { describeBlock, describeLinks, setText, showPanels } from "./panels.js";
 import { Picture } from "./picture.js";
 import { Spread } from "./spread.js";
-import { apply, channels, nameOf, stateOf } from "./state.js";
+import { apply, channels, idNamed, nameOf, newestBlock, seenBy, stateOf } from "./state.js";
 import { Timeline } from "./timeline.js";
 
 const PANEL_MILLIS = 250;
 const NEWS_MILLIS = 2000;
 const MAX_NEWS = 5;
+const NONE = new Set();
 
 const $ = (id) => document.getElementById(id);
 const canvas = $("picture");
@@ -36,23 +38,36 @@ let shownObserver;
 /** The texts of the panels at their last update, by topic. */
 let shownTexts = {};
 
+/** The name of the selected node, by which the selection survives a new identity or a new run. */
+let observerName;
+/** The node that the URL names until it appears, and what else is wrong with the URL. */
+let wantedNode;
+let fragmentProblems = [];
+/** The snapshot that the state started from. */
+let snapshot;
+
 connect({
   onNetwork(network) {
-    showTitle(network);
-    scene.state = stateOf(network);
-    followAddress();
+    const isNew = !snapshot?.live;
+    timeline = controls = undefined;
+    isWithoutBlocks = false;
+    $("timeline").hidden = $("all-faults").hidden = true;
+    showFaults([]);
+    begin(network, stateOf(network));
+    if (isNew) {
+      followFragment();
+    }
   },
   onSimulation(network, events) {
-    showTitle(network);
     timeline = new Timeline(stateOf(network, events), events);
     isWithoutBlocks = !events.some((event) => event.type === "block");
-    scene.state = timeline.state;
+    begin(network, timeline.state);
     controls = new Controls(timeline, network.end, () => {
       scene.spread.jump();
       redraw();
     });
     controls.play(stillness.matches ? 0 : 1);
-    followAddress();
+    followFragment();
   },
   onEvent(event) {
     apply(scene.state, event);
@@ -61,23 +76,76 @@ connect({
     }
     redraw();
   },
-  onConnection(connected) {
-    setText($("connection"), connected ? (timeline ? "Simulation" : "Live") : "Connection lost. Retrying …");
-    $("connection").classList.toggle("lost", !connected);
+  onConnection(status) {
+    const silent = (snapshot?.silent ?? []).map(({ address }) => address).join(", ");
+    const live = silent ? `${snapshot.views.length > 0 ? "Live, but no" : "No"} response from ${silent}` : "Live";
+    const texts = {
+      open: timeline ? "Simulation" : live,
+      silent: "The server does not respond. Waiting …",
+      lost: "Connection lost. Retrying …",
+    };
+    setText($("connection"), texts[status]);
+    $("connection").classList.toggle("lost", status !== "open" || silent !== "");
+    const isOutdated = status !== "open" && !timeline;
+    if (isOutdated !== Boolean(scene.isOutdated)) {
+      scene.isOutdated = document.body.classList.toggle("outdated", isOutdated);
+      redraw();
+    }
   },
 });
 
-/** Applies the URL fragment, such as #time=12.5s&channel=mychannel&node=org1-peer0. */
-function followAddress() {
-  const address = new URLSearchParams(location.hash.slice(1));
-  chosenChannel = address.get("channel") ?? chosenChannel;
-  const named = [...scene.state.nodes.values()].find((node) => node.name === address.get("node"));
-  scene.observer = named?.id ?? scene.observer;
-  const [, seconds] = /^(\d+(?:\.\d+)?)s$/.exec(address.get("time")) ?? [];
-  if (controls && seconds) {
-    controls.waitAt(1000 * seconds);
+function begin(network, state) {
+  snapshot = network;
+  showTitle(network);
+  scene.state = state;
+  scene.spread = new Spread();
+  redraw();
+}
+
+function followFragment() {
+  const { node, channel, millis, problems } = readFragment(timeline && snapshot.end);
+  chosenChannel = channel ?? chosenChannel;
+  wantedNode = node;
+  fragmentProblems = problems;
+  if (millis !== undefined) {
+    controls.waitAt(millis);
   }
   redraw();
+}
+
+/** Selects the node that the URL names once it appears, and keeps the selection on a node that is on the map. */
+function followSelection() {
+  const { state, observer } = scene;
+  const wanted = idNamed(state, wantedNode);
+  if (wanted) {
+    scene.observer = wanted;
+    wantedNode = undefined;
+  } else if (observer && !state.nodes.has(observer)) {
+    scene.observer = idNamed(state, observerName);
+  }
+  observerName = scene.observer && nameOf(state, scene.observer);
+}
+
+/** Returns what to show: the whole scene, or only what the selected node knows. */
+function visibleScene() {
+  followSelection();
+  if (!scene.observer) {
+    return scene;
+  }
+  const state = seenBy(scene.state, scene.observer);
+  const spread = { block: newestBlock(state, scene.channel), progress: () => 1 };
+  return { ...scene, state, spread, channels: channels(scene.state), partitions: [], paused: NONE, faulty: NONE };
+}
+
+function showProblems() {
+  const isUnknownChannel = chosenChannel !== undefined && !channels(scene.state).includes(chosenChannel);
+  const problems = [
+    ...fragmentProblems,
+    wantedNode !== undefined && `No node on the map is named ${quoted(wantedNode)}.`,
+    isUnknownChannel && `No node has reported a channel named ${quoted(chosenChannel)} so far.`,
+  ].filter((text) => text);
+  setText($("problem"), problems.join(" "));
+  $("problem").hidden = problems.length === 0;
 }
 
 function showTitle({ title }) {
@@ -106,7 +174,7 @@ function draw(now) {
   scene.now = now;
   const animated = !stillness.matches && !controls?.backwards;
   const moving = scene.spread.update(scene.state, scene.channel, now, animated);
-  picture.draw(scene);
+  picture.draw(visibleScene());
   if (moving || controls?.playing) {
     redraw();
   }
@@ -116,7 +184,8 @@ function draw(now) {
 /** Adds the active faults to the scene. Partitions and pauses have their own symbols. Other faults share one. */
 function showFaults(faults) {
   const kindOf = ({ name }) => ["partition", "pause"].find((kind) => kind === name.toLowerCase());
-  const nodesOf = (kind) => faults.filter((fault) => kindOf(fault) === kind).map(({ nodes = [] }) => nodes);
+  const currentId = (id) => idNamed(scene.state, nameOf(scene.state, id));
+  const nodesOf = (kind) => faults.filter((one) => kindOf(one) === kind).map(({ nodes = [] }) => nodes.map(currentId));
   scene.partitions = nodesOf("partition").map((nodes) => ({ nodes: new Set(nodes) }));
   scene.paused = new Set(nodesOf("pause").flat());
   scene.faulty = new Set(nodesOf(undefined).flat());
@@ -130,16 +199,19 @@ function drawPanels() {
   panelTimer = undefined;
   panelsShown = performance.now();
   const order = picture.order.filter((id) => scene.state.nodes.has(id));
-  showPanels(scene, order, (id) => chooser.choose(id));
-  const {
-    state,
-    observer,
-    spread: { block },
-  } = scene;
+  const visible = visibleScene();
+  showPanels(visible, order, (id) => chooser.choose(id));
+  showProblems();
+  const { state, observer } = visible;
+  const { block } = visible.spread;
   setText($("block"), describeBlock(state, block));
   setText($("links"), observer ? describeLinks(state, observer, order) : "");
   $("links").hidden = !observer;
-  showLegend($("legend"), picture.symbols, { traced: block?.isHeartbeat ? "the heartbeat" : "the block" });
+  $("comparison").hidden = $("chart").hidden = Boolean(observer);
+  const hasNumbers = [...state.views.values()].some(({ heights }) => heights.has(scene.channel));
+  showLegend($("legend"), new Set([...picture.symbols, ...(hasNumbers ? ["height"] : [])]), {
+    traced: block?.isHeartbeat ? "the heartbeat" : "the block",
+  });
   const previous = block && state.blocks.get(`${block.channel}/${block.number - 1}`);
   showChart($("chart"), ...[block, previous].map((one) => one && curveOf(one, state.views.size, one.name)));
   announceChanges();
@@ -155,7 +227,7 @@ function announceChanges() {
     time: controls && !controls.playing ? `Paused at ${$("clock").textContent}` : "",
     faults: controls ? $("current-faults").textContent || "No faults" : "",
     nodes: $("viewer-text").textContent,
-    disagreements: `Disagreements: ${$("disagreements").firstChild.textContent}`,
+    disagreements: scene.observer ? "" : `Disagreements: ${$("disagreements").firstChild.textContent}`,
     block: $("block").textContent,
   };
   for (const [topic, text] of Object.entries(texts)) {
@@ -184,7 +256,7 @@ function announce(topic, text) {
 }
 
 $("leave").onclick = () => chooser.choose(undefined);
-window.onhashchange = () => scene.state && followAddress();
+window.onhashchange = () => scene.state && followFragment();
 $("channel").onchange = () => {
   chosenChannel = $("channel").value;
   redraw();

@@ -13,9 +13,12 @@ import {
   hasBlock,
   leads,
   linkedPairs,
+  linksOf,
   nameOf,
   opinion,
   opinions,
+  plural,
+  sourceName,
 } from "./state.js";
 import { symbolElement } from "./symbols.js";
 
@@ -29,8 +32,9 @@ const MAX_NAMES = 4;
 const $ = (id) => document.getElementById(id);
 
 /**
- * @param scene the scene passed to Picture.draw. It may also have the fields {channels, traced, heightText}: the
- *     options of the channel menu, the selected option, and a function that formats a ledger height.
+ * @param scene the scene passed to Picture.draw. It may also have the fields {channels, traced, heightText,
+ *     isOutdated}: the options of the channel menu, the selected option, a function that formats a ledger height, and
+ *     whether the state may have changed without notice.
  * @param order the node IDs in display order
  * @param onChosen called with the ID of the node that the user selects
  */
@@ -47,7 +51,9 @@ export function showPanels(scene, order, onChosen) {
     disagreements(state).map((difference) => describe(state, difference)),
   );
   setText($("viewer-name"), observer ? `View from ${nameOf(state, observer)}` : "All nodes");
-  setText($("viewer-text"), observer ? describeView(state, observer) : summary(state));
+  const text = observer ? describeView(state, observer) : summary(state);
+  setText($("viewer-text"), scene.isOutdated ? `Last known state: ${text}` : text);
+  showRejections(state, [...(state.views.get(observer)?.rejections.values() ?? [])].reverse());
   $("leave").hidden = !observer;
 }
 
@@ -76,6 +82,24 @@ function showList(list, texts) {
   const more = texts.length - MAX_LISTED;
   const listed = more > 0 ? [...texts.slice(0, MAX_LISTED), `and ${more} more`] : texts;
   showItems(list, listed.length > 0 ? listed : ["none"], (text) => element("li", text));
+}
+
+/** Lists the unusual rejections, most recent first, and names the routine reasons below them. */
+function showRejections(state, rejections) {
+  const unusual = rejections.filter(({ usual }) => !usual);
+  const routine = rejections.filter(({ usual }) => usual).map(({ reason }) => reason);
+  $("rejections").hidden = rejections.length === 0;
+  const describeGroup = ({ reason, source, detail, count }) => [
+    reason,
+    `${source ? ` from ${sourceName(state, source)}` : ""}${count ? `, ${plural(count, "time")}` : ""}`,
+    detail,
+  ];
+  showItems($("unusual"), unusual.slice(0, MAX_LISTED).map(describeGroup), ([reason, origin, detail]) =>
+    element("li", element("strong", reason), origin, element("div", detail)),
+  );
+  const older = unusual.length > MAX_LISTED ? `Only the ${MAX_LISTED} most recent are listed. ` : "";
+  const names = routine.length > 0 ? `Routine, as on every healthy node: ${routine.sort().join(", ")}.` : "";
+  setText($("routine"), `${unusual.length === 0 ? "Nothing unusual. " : older}${names}`);
 }
 
 function showOrganizations(state) {
@@ -129,10 +153,10 @@ function showTable(scene, order, onChosen) {
     row.cells[0].firstChild.title = organization ?? "";
     const role = leads(state, id, channel) ? ", leader" : "";
     setText(row.cells[1], stateText(state, observer, id, seen) + role);
-    row.cells[1].className = ["dead", "stopped"].includes(seen) ? "dead" : "";
+    row.cells[1].className = ["dead", "stopped", "not responding"].includes(seen) ? "dead" : "";
     setText(row.cells[2], heightText(view?.heights.get(channel)) ?? "");
     showArrival(row.cells[3], state, spread.block, id);
-    setText(row.cells[4], view ? new Set(view.links.values()).size : "");
+    setText(row.cells[4], view ? linksOf(state, id).size : "");
   }
 }
 
@@ -162,21 +186,19 @@ function stateText(state, observer, id, seen) {
 function summary(state) {
   const links = linkedPairs(state).length;
   const hint = links > MAX_LINKS ? " (select a node to see its links)" : "";
-  return `${count([...state.nodes.keys()].map((id) => condition(state, id)))}; ${links} links${hint}`;
+  return `${count([...state.nodes.keys()].map((id) => condition(state, id)))}; ${plural(links, "link")}${hint}`;
 }
 
 function describeView(state, observer) {
   const view = state.views.get(observer);
   if (!view) {
-    return "This node's view is not available. Either it is not running, or this map observes only other nodes.";
+    return "This node's view is not available. It is not running, does not respond, or is not observed by this map.";
   }
   const others = [...state.nodes.keys()].filter((id) => id !== observer);
   const members = count(others.map((id) => opinion(state, observer, id)));
-  const { orderers, rejections } = view;
   return [
     members,
-    ...[...orderers].map(([channel, orderer]) => `receives blocks for ${channel} from orderer ${orderer}`),
-    rejections.size > 0 ? `rejection reasons, most recent first: ${[...rejections].reverse().join(", ")}` : "",
+    ...[...view.orderers].map(([channel, orderer]) => `receives blocks for ${channel} from orderer ${orderer}`),
   ]
     .filter((text) => text)
     .join("; ");
@@ -184,8 +206,10 @@ function describeView(state, observer) {
 
 /** Returns a sentence that names every node that the given node is linked to. */
 export function describeLinks(state, id, order) {
-  const pairs = linkedPairs(state).filter((pair) => pair.includes(id));
-  const linked = new Set(pairs.flat());
+  if (!state.views.has(id)) {
+    return "";
+  }
+  const linked = linksOf(state, id);
   const names = order.filter((other) => other !== id && linked.has(other)).map((other) => nameOf(state, other));
   return `${nameOf(state, id)} is linked to ${names.join(", ") || "no node"}.`;
 }
@@ -207,7 +231,12 @@ export function describeBlock(state, block) {
   const delays = receivers.map((id) => delay(block, id)).filter((millis) => millis !== undefined);
   const last = delays.length > 1 ? `, the slowest after ${durationText(Math.max(...delays))}` : "";
   const owner = block.of ? ` of ${block.of}` : "";
-  return `${block.name}${owner}: ${receivers.length} of ${state.views.size} nodes have it${last}`;
+  const verb = receivers.length === 1 ? "has" : "have";
+  const holders =
+    state.views.size === 1 && receivers.length === 1
+      ? nameOf(state, receivers[0])
+      : `${receivers.length} of ${plural(state.views.size, "node")}`;
+  return `${block.name}${owner}: ${holders} ${verb} it${last}`;
 }
 
 function describe(state, { subjects, stopped, alive, dead, unknown }) {

@@ -6,7 +6,7 @@ import { LINE, bend, between, distance, labelBox, layout, pointOn } from "./layo
 import { drawNode } from "./looks.js";
 import { initials, shortNames } from "./names.js";
 import { Pen, polyline, rectangle } from "./pen.js";
-import { linkedPairs, nameOf } from "./state.js";
+import { linkedPairs, linksOf, nameOf } from "./state.js";
 import { drawPartition } from "./walls.js";
 
 const NAME_LIMITS = [22, 10];
@@ -132,7 +132,7 @@ export class Picture {
     const { places, centre } = this.#layout;
     const all = linkedPairs(state).filter((pair) => pair.every((id) => places.has(id)));
     const node = observer ?? (all.length > MAX_LINKS ? (hovered ?? focused ?? "none") : undefined);
-    const pairs = node ? all.filter((pair) => pair.includes(node)) : all;
+    const pairs = node ? [...linksOf(state, node)].map((peer) => [node, peer]) : all;
     const path = new Path2D();
     for (const [from, to] of pairs.map((pair) => pair.map((id) => places.get(id)))) {
       const inner = bend(from, to, centre);

@@ -3,11 +3,13 @@
 /*
  * The nodes and their views of the network, built from a snapshot (/network) and subsequent events.
  *
- * state.nodes   ID -> {id, name, organization, endpoint, running}
+ * state.nodes   ID -> {id, name, organization, endpoint, running, isSilent}, for the nodes on the map: the observed
+ *                      nodes, and the nodes that one of them has as a member or has a link to
+ * state.absent  ID -> the same for other nodes, plus isSuperseded if the node now has another identity
  * state.views   ID -> {members: ID -> {alive, reason}, links: link -> ID, heights: channel -> number,
  *                      heard: ID -> when the member's expiration timeout last restarted (only in the browser page),
  *                      orderers: channel -> address of the orderer that delivers blocks to the node,
- *                      rejections: rejection reasons, most recent last}
+ *                      rejections: key -> {reason, source, detail, usual, count}, most recent last}
  * state.blocks  "CHANNEL/NUMBER" -> {channel, number, name, of, isHeartbeat, published,
  *                      arrivals: ID -> {millis, from, route}};
  *                      also holds each simulated node's heartbeats, under a pseudo-channel
@@ -16,24 +18,39 @@
 /** The number of blocks per channel whose paths are kept. Older paths are discarded. */
 const MAX_BLOCKS = 50;
 
+/** The numbers of absent nodes, and of groups of rejections per node, that are kept. */
+const MAX_ABSENT = 10_000;
+const MAX_REJECTIONS = 200;
+
 /** @param events a simulation's events, used to reserve a position for every node that starts later */
 export function stateOf(network, events = []) {
-  const state = { nodes: new Map(), views: new Map(), blocks: new Map() };
+  const state = { nodes: new Map(), absent: new Map(), views: new Map(), blocks: new Map() };
   network.nodes.forEach((node) => describe(state, node.id, node));
+  network.nodes.filter(({ running }) => running === false).forEach(({ id }) => show(state, id));
+  for (const { node } of (network.silent ?? []).filter((silent) => silent.node)) {
+    describe(state, node, { isSilent: true });
+    show(state, node);
+  }
   for (const { node, name, organization } of events.filter((event) => event.type === "started")) {
-    describe(state, node, { name, organization, running: false });
+    const isSuperseded = ![undefined, node].includes(idNamed(state, name));
+    describe(state, node, { name, organization, running: false, isSuperseded });
+    show(state, node);
   }
-  for (const view of network.views.filter(({ node }) => state.nodes.get(node)?.running !== false)) {
-    const known = newView();
-    view.alive.forEach((peer) => known.members.set(peer, { alive: true, reason: "" }));
-    view.dead.forEach((peer) => known.members.set(peer, { alive: false, reason: "" }));
-    view.links.forEach(({ link, peer }) => known.links.set(link, peer));
-    Object.entries(view.heights).forEach(([channel, height]) => known.heights.set(channel, height));
-    Object.entries(view.orderers ?? {}).forEach(([channel, orderer]) => known.orderers.set(channel, orderer));
-    state.views.set(view.node, known);
-    [view.node, ...known.members.keys(), ...known.links.values()].forEach((id) => describe(state, id, {}));
-  }
+  network.views.forEach((view) => eventsOf(view).forEach((event) => apply(state, { ...event, node: view.node })));
   return state;
+}
+
+/** Returns the events that lead to the view in a snapshot, so that a snapshot and the events give the same state. */
+function eventsOf({ alive, dead, reasons = {}, links, heights, orderers = {}, rejections = [] }) {
+  return [
+    { type: "observed" },
+    ...alive.map((peer) => ({ type: "alive", peer })),
+    ...dead.map((peer) => ({ type: "dead", peer, reason: reasons[peer] ?? "" })),
+    ...links.map((link) => ({ type: "link", ...link })),
+    ...Object.entries(heights).map(([channel, height]) => ({ type: "height", channel, height })),
+    ...Object.entries(orderers).map(([channel, orderer]) => ({ type: "orderer", channel, orderer })),
+    ...rejections.map((rejection) => ({ type: "rejection", ...rejection })).reverse(),
+  ];
 }
 
 function newView() {
@@ -43,7 +60,7 @@ function newView() {
     heights: new Map(),
     heard: new Map(),
     orderers: new Map(),
-    rejections: new Set(),
+    rejections: new Map(),
   };
 }
 
@@ -52,6 +69,7 @@ export function copyOf(state) {
   const copyValues = (map, copy) => new Map([...map].map(([key, value]) => [key, copy(value)]));
   return {
     nodes: new Map(state.nodes),
+    absent: new Map(state.absent),
     views: copyValues(state.views, (view) => ({
       ...view,
       members: new Map(view.members),
@@ -59,56 +77,79 @@ export function copyOf(state) {
       heights: new Map(view.heights),
       heard: new Map(view.heard),
       orderers: new Map(view.orderers),
-      rejections: new Set(view.rejections),
+      rejections: new Map(view.rejections),
     })),
     blocks: copyValues(state.blocks, (block) => ({ ...block, arrivals: new Map(block.arrivals) })),
   };
 }
 
+/** Returns the state without anything that only other nodes have reported. It must not be modified. */
+export function seenBy(state, observer) {
+  const own = (map) => new Map(map.has(observer) ? [[observer, map.get(observer)]] : []);
+  const ownPart = (block) => {
+    const { from, millis } = block.arrivals.get(observer);
+    return { ...block, published: from ? undefined : millis, arrivals: own(block.arrivals) };
+  };
+  const received = [...state.blocks].filter(([, block]) => block.arrivals.has(observer));
+  return { ...state, views: own(state.views), blocks: new Map(received.map(([key, block]) => [key, ownPart(block)])) };
+}
+
 /** Applies one event to the state. Ignores events of unknown types and events that a node reports while stopping. */
 export function apply(state, event) {
   const change = changes[event.type];
-  if (change && (event.type === "started" || state.nodes.get(event.node)?.running !== false)) {
+  if (change && (event.type === "started" || descriptionOf(state, event.node)?.running !== false)) {
     change(state, event);
   }
 }
 
 const changes = {
   started(state, { node, name, organization, endpoint }) {
-    describe(state, node, { name, organization, endpoint, running: true });
+    const former = state.nodes.get(idNamed(state, name));
+    if (former?.running === false && former.id !== node && former.organization === organization) {
+      hide(state, former.id);
+      describe(state, former.id, { isSuperseded: true });
+    }
+    describe(state, node, { name, organization, endpoint, running: true, isSuperseded: false });
+    show(state, node);
     state.views.set(node, newView());
+  },
+  observed(state, { node }) {
+    viewOf(state, node);
   },
   stopped(state, { node }) {
     describe(state, node, { running: false });
+    show(state, node);
     state.views.delete(node);
+    [...state.nodes.keys()].forEach((id) => hideIfUnknown(state, id));
   },
   identity(state, { peer, name, organization }) {
     describe(state, peer, { name, organization });
   },
-  alive(state, { node, peer, endpoint, reason }) {
+  alive(state, { node, peer, endpoint }) {
     describe(state, peer, { endpoint });
-    viewOf(state, node).members.set(peer, { alive: true, reason });
+    show(state, peer);
+    viewOf(state, node).members.set(peer, { alive: true });
   },
   heard(state, { node, peer, millis }) {
     viewOf(state, node).heard.set(peer, millis);
   },
   dead(state, { node, peer, reason }) {
-    describe(state, peer, {});
+    show(state, peer);
     viewOf(state, node).members.set(peer, { alive: false, reason });
   },
   forgotten(state, { node, peer }) {
     viewOf(state, node).members.delete(peer);
-    const stillKnown = [...state.views.values()].some((view) => view.members.has(peer));
-    if (!stillKnown && !state.views.has(peer) && state.nodes.get(peer)?.running !== false) {
-      state.nodes.delete(peer);
-    }
+    hideIfUnknown(state, peer);
   },
   link(state, { node, link, peer }) {
-    describe(state, peer, {});
+    show(state, peer);
     viewOf(state, node).links.set(link, peer);
   },
   unlink(state, { node, link }) {
-    viewOf(state, node).links.delete(link);
+    const { links } = viewOf(state, node);
+    const peer = links.get(link);
+    links.delete(link);
+    hideIfUnknown(state, peer);
   },
   height(state, { node, channel, height }) {
     viewOf(state, node).heights.set(channel, height);
@@ -139,24 +180,58 @@ const changes = {
       block.published = Math.min(block.published ?? millis, millis);
     }
   },
-  rejection(state, { node, reason }) {
-    const { rejections } = viewOf(state, node);
-    rejections.delete(reason);
-    rejections.add(reason);
+  rejection(state, { node, reason, source, detail, usual, count }) {
+    const group = { reason, source: printable(source), detail: printable(detail), usual, count };
+    putLast(viewOf(state, node).rejections, usual ? reason : `${reason} ${source}`, group, MAX_REJECTIONS);
   },
 };
+
+/** Makes an entry the last one of a map, and removes the first one if the map is then too large. */
+function putLast(map, key, value, limit) {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > limit) {
+    map.delete(map.keys().next().value);
+  }
+}
+
+const descriptionOf = (state, id) => state.nodes.get(id) ?? state.absent.get(id);
+
+/** Puts a node on the map, unless it is there under another identity. */
+function show(state, id) {
+  if (!state.nodes.has(id) && !state.absent.get(id)?.isSuperseded) {
+    state.nodes.set(id, state.absent.get(id) ?? { id });
+    state.absent.delete(id);
+  }
+}
+
+function hide(state, id) {
+  putLast(state.absent, id, state.nodes.get(id), MAX_ABSENT);
+  state.nodes.delete(id);
+}
+
+/** Takes a node off the map if it is not observed, and no observed node knows it. */
+function hideIfUnknown(state, id) {
+  const node = state.nodes.get(id);
+  const isObserved = state.views.has(id) || node?.running === false || node?.isSilent;
+  const knows = ({ members, links }) => members.has(id) || [...links.values()].includes(id);
+  if (node && !isObserved && ![...state.views.values()].some(knows)) {
+    hide(state, id);
+  }
+}
 
 /**
  * Merges facts into a node's entry. Missing values do not overwrite known ones, and neither does a name that is merely
  * a prefix of the ID.
  */
 function describe(state, id, facts) {
-  const known = state.nodes.get(id) ?? { id };
+  const known = descriptionOf(state, id) ?? { id };
   const isNew = ([key, value]) =>
     value !== undefined && value !== "" && value !== known[key] && !(key === "name" && id.startsWith(value));
   const news = Object.entries(facts).filter(isNew);
-  if (news.length > 0 || !state.nodes.has(id)) {
-    state.nodes.set(id, { ...known, ...Object.fromEntries(news.map(([key, value]) => [key, printable(value)])) });
+  if (news.length > 0) {
+    const merged = { ...known, ...Object.fromEntries(news.map(([key, value]) => [key, printable(value)])) };
+    state.nodes.has(id) ? state.nodes.set(id, merged) : putLast(state.absent, id, merged, MAX_ABSENT);
   }
 }
 
@@ -167,7 +242,7 @@ function printable(value) {
 
 function viewOf(state, id) {
   if (!state.views.has(id)) {
-    describe(state, id, {});
+    show(state, id);
     state.views.set(id, newView());
   }
   return state.views.get(id);
@@ -186,7 +261,18 @@ function forgetOldest(blocks, channel) {
 }
 
 export function nameOf(state, id) {
-  return state.nodes.get(id)?.name || id.slice(0, 12);
+  return descriptionOf(state, id)?.name || id.slice(0, 12);
+}
+
+/** Returns the ID of the node on the map that has the given name, if there is one. */
+export function idNamed(state, name) {
+  return [...state.nodes.keys()].find((id) => nameOf(state, id) === name);
+}
+
+/** Returns the name of a rejection's source, which is either an address or the first digits of a node's ID. */
+export function sourceName(state, source) {
+  const id = source && [...state.nodes.keys(), ...state.absent.keys()].find((one) => one.startsWith(source));
+  return id ? nameOf(state, id) : source;
 }
 
 /**
@@ -195,7 +281,8 @@ export function nameOf(state, id) {
  */
 export function opinion(state, observer, subject) {
   if (observer === subject) {
-    return state.nodes.get(subject)?.running === false ? "stopped" : "self";
+    const { running, isSilent } = state.nodes.get(subject) ?? {};
+    return isSilent ? "not responding" : running === false ? "stopped" : "self";
   }
   const member = state.views.get(observer)?.members.get(subject);
   return member ? (member.alive ? "alive" : "dead") : "unknown";
@@ -211,10 +298,13 @@ export function opinions(state, subject) {
 }
 
 /**
- * Returns "running" or "stopped" if the node reports its own state. Otherwise, returns its peers' combined opinion:
- * "alive", "dead", "disputed", or "unknown".
+ * Returns "running", "stopped", or "not responding" for an observed node. Otherwise, returns its peers' combined
+ * opinion: "alive", "dead", "disputed", or "unknown".
  */
 export function condition(state, id) {
+  if (state.nodes.get(id)?.isSilent) {
+    return "not responding";
+  }
   if (state.nodes.get(id)?.running === false) {
     return "stopped";
   }
@@ -307,9 +397,17 @@ export function leads(state, id, channel) {
 /** Returns a label such as "2 say dead". */
 export const doubtText = (doubts) => `${doubts} ${doubts === 1 ? "says" : "say"} dead`;
 
+/** Returns a count with its noun, such as "1 link" or "2 links". */
+export const plural = (count, noun, nouns = `${noun}s`) => `${count} ${count === 1 ? noun : nouns}`;
+
+/** Returns the nodes on the map to which a node has an open link. The other end may disagree for a while. */
+export function linksOf(state, id) {
+  return new Set([...(state.views.get(id)?.links.values() ?? [])].filter((peer) => state.nodes.has(peer)));
+}
+
 /** Returns each pair of linked nodes once. */
 export function linkedPairs(state) {
-  const peers = new Map([...state.views].map(([node, view]) => [node, new Set(view.links.values())]));
+  const peers = new Map([...state.views.keys()].map((node) => [node, linksOf(state, node)]));
   const isFirst = (node, peer) => node < peer || !peers.get(peer)?.has(node);
   return [...peers].flatMap(([node, linked]) =>
     [...linked].filter((peer) => isFirst(node, peer)).map((peer) => [node, peer]),

@@ -17,7 +17,6 @@ import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.http.admin.MapRoutes;
 import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.http.report.EventFeed;
-import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NodeSlot;
@@ -114,7 +113,7 @@ public final class DemoCommand extends BaseCommand {
   }
 
   private static MapServer serveMap(int port, LocalNetwork network, EventFeed feed) {
-    return MapServer.start(port, MapRoutes.of("demo", new ObservedNodes(network::observed), feed));
+    return MapServer.start(port, MapRoutes.of("demo", network.observed(), feed));
   }
 
   private LocalNetwork network(

@@ -22,7 +22,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.NodeObserver;
-import dev.hearsay.http.report.ObservedNode;
+import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.platform.Threads;
 import dev.hearsay.testkit.lab.load.DeliveryTracker;
@@ -65,6 +65,7 @@ public final class LocalNetwork implements AutoCloseable {
   private final Path folder;
   private final CryptoMaterial material;
   private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
+  private final List<NodeObserver> observers = new ArrayList<>();
   private final DeliveryTracker deliveries;
   private final ChannelFile genesis;
   private final LocalChannel channel;
@@ -170,6 +171,7 @@ public final class LocalNetwork implements AutoCloseable {
     NodeObserver observer = feed == null ? null : new NodeObserver(feed, Clock.systemUTC());
     if (observer != null) {
       all.add(observer);
+      observers.add(observer);
     }
 
     Path blockLog = plan.storesBlocks() ? blockLogOf(slot.name()) : null;
@@ -208,9 +210,11 @@ public final class LocalNetwork implements AutoCloseable {
     return List.copyOf(nodes.values());
   }
 
-  /** Returns the state of the running nodes for the live map. This method is thread-safe. */
-  public List<ObservedNode> observed() {
-    return nodes.values().stream().flatMap(node -> node.observed().stream()).toList();
+  /** Returns a thread-safe view of the nodes for the live map. */
+  public ObservedNodes observed() {
+    return new ObservedNodes(
+        () -> nodes.values().stream().flatMap(node -> node.observed().stream()).toList(),
+        List.copyOf(observers));
   }
 
   /** Returns the names of all nodes, ordered by organization and number. */

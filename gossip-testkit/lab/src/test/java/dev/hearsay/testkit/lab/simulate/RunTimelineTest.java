@@ -4,7 +4,6 @@ package dev.hearsay.testkit.lab.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.Observation.Heartbeat;
@@ -60,18 +59,13 @@ class RunTimelineTest {
   }
 
   @Test
-  void rejectionsOfOneCauseAreRecordedOnce() {
-    List<String> causes =
-        OBSERVATIONS.stream()
-            .filter(observation ->
-                observation.subject() instanceof Observation.Reported(GossipEvent.Rejected ignored))
-            .map(observation -> {
-              var rejected =
-                  (GossipEvent.Rejected) ((Observation.Reported) observation.subject()).event();
-              return observation.node() + " " + rejected.reason() + " " + rejected.source();
-            })
-            .toList();
-
-    assertThat(causes).isNotEmpty().doesNotHaveDuplicates();
+  void routineRejectionsAreRecordedOnlyTheFirstTime() {
+    assertThat(OBSERVATIONS)
+        .map(Observation::subject)
+        .filteredOn(Observation.Rejections.class::isInstance)
+        .map(Observation.Rejections.class::cast)
+        .filteredOn(group -> group.last().reason().isRoutine())
+        .isNotEmpty()
+        .allMatch(group -> group.count() == 1);
   }
 }
