@@ -7,15 +7,15 @@ const $ = (id) => document.getElementById(id);
 
 /** The buttons that act on the selected node and on the network. */
 export class Actions {
-  #network;
+  #session;
   #act;
 
   /**
    * @param act performs an action when called as act(action, value)
    * @param onSelected called when the user selects another node
    */
-  constructor(network, act, onSelected) {
-    this.#network = network;
+  constructor(session, act, onSelected) {
+    this.#session = session;
     this.#act = act;
     $("publish").onclick = () => act("publish", this.#publisher);
     $("stop").onclick = () => act(this.#isRunning ? "stop" : "start", this.node);
@@ -39,29 +39,33 @@ export class Actions {
   }
 
   get #isRunning() {
-    return this.#network.state.views.has(this.#network.idOf(this.node));
+    return !this.#session.outlook.stopped.includes(this.node);
   }
 
   /** The selected node, or another node if the selected one is not running. */
   get #publisher() {
-    return this.#isRunning ? this.node : (this.#network.running[0]?.name ?? this.node);
+    const { stopped } = this.#session.outlook;
+    return [this.node, ...this.#names].find((name) => !stopped.includes(name)) ?? this.node;
+  }
+
+  get #names() {
+    return [...$("target").options].map(({ value }) => value);
   }
 
   get #isHanging() {
-    return this.#network.hanging.has(this.node);
+    return this.#session.outlook.hanging.includes(this.node);
   }
 
   /** Moves the selected node into or out of the group that is partitioned from the rest of the network. */
   #cut() {
-    const { cutOff } = this.#network;
+    const { cutOff } = this.#session.outlook;
     const next = cutOff.includes(this.node) ? cutOff.filter((name) => name !== this.node) : [...cutOff, this.node];
     this.#act(next.length > 0 ? "cut" : "heal", next.join());
   }
 
   /** @param names the node names, in map order */
   show(names) {
-    const shown = [...$("target").options].map(({ value }) => value);
-    if (shown.join() !== names.join()) {
+    if (this.#names.join() !== names.join()) {
       const { node } = this;
       $("target").replaceChildren(...names.map((name) => new Option(name, name)));
       this.node = names.includes(node) ? node : names[0];
@@ -71,8 +75,8 @@ export class Actions {
 
   /** Updates the button labels to match what each button would do. */
   #label() {
-    const { cutOff } = this.#network;
-    setText($("publish"), this.#isRunning ? "Publish a block" : `Publish a block from ${this.#publisher}`);
+    const { cutOff } = this.#session.outlook;
+    setText($("publish"), this.#isRunning ? "Publish a block" : `Publish from ${this.#publisher}`);
     setText($("stop"), this.#isRunning ? "Stop" : "Start");
     if (!this.#isRunning) {
       passFocus($("hang"), $("stop"));

@@ -2,11 +2,11 @@
 
 import { curveOf } from "./chart.js";
 import { arrowsOfCopies, arrowsOfForgery, countCopies } from "./copies.js";
-import { beliefsAbout, forgeryOf, plural, reconnectionIn, silentFor, timeoutMillis, verdicts } from "./facts.js";
+import { beliefsAbout, forgeryOf, isSplit, reconnectionIn, silentFor, timeoutMillis, verdicts } from "./facts.js";
 import { CHANNEL } from "./network.js";
 import { NOTE_LINES, notesOfFaults, notesOfForgery, notesOfSpread, notesOfTimeouts } from "./notes.js";
 import { conditionsText, strategyText } from "./rules.js";
-import { copyOf, durationText, nameOf } from "./state.js";
+import { copyOf, durationText, nameOf, plural } from "./state.js";
 
 /*
  * A drawing is a scene for Picture.draw, plus {title, result, detail}: the heading above the picture, and the two lines
@@ -56,9 +56,9 @@ export function frozen(drawing) {
 
 /** Returns a block's curve for the chart. Its name includes the settings under which the block was published. */
 export function curveOfBlock(network, block, name = block.name) {
-  const { settings, cutOff } = network.periodAt(block.published ?? network.millis);
-  const conditions = [strategyText(settings), ...conditionsText(settings), cutOff.length > 0 && "partition"];
-  const details = block.isHeartbeat ? "" : ` (${conditions.filter((text) => text).join(", ")})`;
+  const { cutOff } = network.periodAt(block.published ?? network.millis);
+  const partition = cutOff.length > 0 ? ", partition" : "";
+  const details = block.isHeartbeat ? "" : ` (${circumstancesOf(network, block)}${partition})`;
   return curveOf(block, network.running.length, name + details);
 }
 
@@ -67,8 +67,13 @@ function blockTopic(network) {
   if (!block) {
     return { title: `${plural(network.running.length, "node")}, no block yet` };
   }
+  return spread(network, block, `${block.name}: ${circumstancesOf(network, block)}`);
+}
+
+/** Says how a block was sent, and under which conditions. */
+function circumstancesOf(network, block) {
   const { settings } = network.periodAt(block.published ?? network.millis);
-  return spread(network, block, `${block.name}: ${[strategyText(settings), ...conditionsText(settings)].join(", ")}`);
+  return [strategyText(settings, isSplit(network, block.number)), ...conditionsText(settings)].join(", ");
 }
 
 function heartbeatTopic(network, member) {
@@ -98,7 +103,7 @@ function copiesText({ all, parts, flying, ...kinds }) {
   const fates = kinds.first === all ? "none wasted" : each.map(([kind, count]) => `${count} ${kind}`).join(", ");
   const texts = [
     parts > 0 && `${plural(parts, "small part")} sent`,
-    all > 0 && `${all} ${all === 1 ? "copy" : "copies"} sent: ${fates}`,
+    all > 0 && `${plural(all, "copy", "copies")} sent: ${fates}`,
   ];
   return texts.filter((text) => text).join("; ");
 }
@@ -112,7 +117,8 @@ function timeoutsTopic(network, name) {
   const beliefs = beliefsAbout(network, member);
   const isPaused = network.hanging.has(name);
   const isSending = network.state.views.has(member) && !isPaused;
-  const isMistake = verdicts(network).some(({ to, isFalse }) => to === member && isFalse);
+  const about = verdicts(network).filter(({ to }) => to === member);
+  const isMistake = about.length > 0 && about.every(({ isFalse }) => isFalse);
   const kindOf = (isDead) => (!isSending ? "silent" : isDead ? "missed" : "heard");
   const dead = beliefs.filter(({ isDead }) => isDead).length;
   const timeout = `the timeout is ${timeoutMillis(network) / 1000} s`;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { allHave, areUnited, isDeadForOthers, reachable, refusalOf, reunionOf, seconds, spreadOf } from "./facts.js";
+import { allHave, areUnited, arrivals, opinionsAcross, reachable, seconds } from "./facts.js";
+import { detectionOf, refusalOf, reunionOf, spreadOf } from "./outcomes.js";
+import { plural } from "./state.js";
 
 /*
  * The captions shown after each user action. Each entry is {look, why, topic, member, kinds} as in scenes.js, except
@@ -11,65 +13,72 @@ const TIMEOUTS_OF_TARGET = { topic: "timeouts", member: (network, { value }) => 
 
 const EFFECTS = {
   publish: {
-    look: (network, { value }) =>
-      `${value} publishes block ${network.newest?.number}. Follow it from node to node and see who forwards it.`,
-    why: (network, { value }) => {
-      const number = network.newest?.number;
-      const reached = reachable(network, value);
-      const isPartial = reached.length < network.running.length;
-      return isPartial && allHave(network, number, reached)
-        ? `${reached.length} of ${network.running.length} nodes have block ${number}. The others are unreachable ` +
-            "and will catch up through anti-entropy when they return."
+    look: (network, { value }) => {
+      const number = lastNumber(network);
+      if (network.hanging.has(value)) {
+        return `The orderer sends block ${number} to ${value}, which is paused.`;
+      }
+      return network.heightOf(network.idOf(value)) >= number
+        ? `${value} publishes block ${number}. Follow it from node to node and see who forwards it.`
+        : `The orderer sends block ${number} to ${value}, which still lacks earlier blocks.`;
+    },
+    why: (network, { value, millis }) => {
+      const number = lastNumber(network);
+      if (network.hanging.has(value)) {
+        return `The block waits there until ${value} resumes.`;
+      }
+      const { running } = network;
+      const holders = running.filter(({ id }) => arrivals(network, number).has(id)).length;
+      return holders < running.length && allHave(network, number, reachable(network, value))
+        ? `After ${seconds(network.millis - millis)}, ${holders} of ${plural(running.length, "node")} had block ` +
+            `${number}. A paused or isolated node catches up when it returns.`
         : spreadOf(network, number);
     },
   },
   stop: {
     ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) => `${value} has stopped. Watch its peers detect the failure.`,
-    why: (network, { value, millis }) =>
-      isDeadForOthers(network, value)
-        ? `Every peer declared ${value} dead within ${seconds(network.millis - millis)} because it is ` +
-          "unreachable. Publish a block and see who takes over."
-        : undefined,
+    why: (network, step) => followedBy(detectionOf(network, step), "Publish a block and see who takes over."),
   },
   start: {
     look: (network, { value }) => `${value} is restarting. Watch it rediscover its peers and catch up.`,
-    why: (network, { value, millis }) =>
-      areUnited(network)
-        ? `${value} rejoined after ${seconds(network.millis - millis)}. One known peer told it about all the others, ` +
-          "and they have the blocks."
-        : undefined,
+    why: (network, step) => (areUnited(network) ? returnOf(network, step) : undefined),
   },
   pause: {
     ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) =>
       `${value} is paused and sends no heartbeats. Peers will declare it dead after ${timeout(network)} of silence.`,
-    why: (network, { value, millis }) =>
-      isDeadForOthers(network, value)
-        ? `Every peer declared ${value} dead within ${seconds(network.millis - millis)}. A ` +
-          "failure detector cannot tell a dead node from a slow one."
-        : undefined,
+    why: (network, step) =>
+      followedBy(detectionOf(network, step), "A failure detector cannot tell a dead node from a slow one."),
   },
   resume: {
     ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) => `${value} has resumed. Watch its heartbeats reach its peers again.`,
-    why: (network, { value }) =>
-      areUnited(network) ? `All nodes see ${value} as alive again. One new heartbeat was enough.` : undefined,
+    why: (network, { value, millis }) =>
+      areUnited(network)
+        ? `After ${seconds(network.millis - millis)}, every peer that can reach ${value} saw it as alive.`
+        : undefined,
   },
   cut: {
     look: (network, { value }) =>
-      `A partition separates ${namesOf(value)} from the other nodes. See how each side views the other.`,
-    why: (network, { value }) =>
-      value.split(",").every((name) => isDeadForOthers(network, name))
+      `A partition separates ${namesOf(value)} from any other node. See how each side views the other.`,
+    why: (network, { value }) => {
+      const across = opinionsAcross(network, value.split(","));
+      if (across.has("alive")) {
+        return undefined;
+      }
+      return across.has("dead")
         ? "Each side has declared the other dead after losing contact. Publish a block, then heal the partition."
-        : undefined,
+        : "No unpaused node knows a running node on the other side.";
+    },
   },
   heal: {
     kinds: (network) => reunionOf(network).kinds,
     look: (network) => reunionOf(network).look,
     why: (network, { millis }) =>
       areUnited(network)
-        ? `The two sides reconnected and had the same blocks again after ${seconds(network.millis - millis)}.`
+        ? `After ${seconds(network.millis - millis)}, the ${network.hanging.size > 0 ? "unpaused " : ""}nodes were ` +
+          "connected and had the same blocks as their peers."
         : undefined,
   },
   forge: {
@@ -99,15 +108,46 @@ const EFFECTS = {
   },
 };
 
-/** All other settings take effect only when a node starts. */
+/** All other settings start, stop, or restart nodes. */
 const RESTART = {
-  look: () => "All nodes restart with the new setting and must rediscover each other.",
+  look: (network, { millis }) => {
+    const started = network.running.filter(({ id }) => network.uptimeOf(id) <= network.millis - millis).length;
+    if (started === network.running.length) {
+      return "All nodes restart with the new setting and must rediscover each other.";
+    }
+    return `The new setting starts or restarts ${started === 0 ? "no node" : plural(started, "node")}.`;
+  },
   why: (network) =>
-    areUnited(network) ? "The nodes have reconnected. Publish a block and see what has changed." : undefined,
+    areUnited(network)
+      ? `The nodes ${network.cutOff.length > 0 ? "on each side " : ""}are connected. Publish a block and see what ` +
+        "has changed."
+      : undefined,
 };
 
 export function effectOf(action) {
   return EFFECTS[action] ?? RESTART;
+}
+
+/** Returns the number of the orderer's last block, which may not have reached any node yet. */
+function lastNumber({ steps }) {
+  return steps.filter(({ action }) => action === "publish").length;
+}
+
+function followedBy(outcome, sentence) {
+  return outcome && `${outcome}. ${sentence}`;
+}
+
+/** Says how a node has caught up since the step that started it. */
+function returnOf(network, { value, millis }) {
+  const id = network.idOf(value);
+  if (![...network.state.views.get(id).members.values()].some(({ alive }) => alive)) {
+    return `${value} is running again, but has no peer that it can reach.`;
+  }
+  const isPulled = (arrival) => arrival?.route === "pulled" && arrival.millis >= millis;
+  const pulled = [...network.state.blocks.values()].filter((block) => isPulled(block.arrivals.get(id)));
+  const blocks = pulled.length === 1 ? `block ${pulled[0].number}` : plural(pulled.length, "block");
+  const catchingUp = pulled.length > 0 ? `It pulled ${blocks} through anti-entropy.` : "It had no block to pull.";
+  return `${value} rejoined after ${seconds(network.millis - millis)}. ${catchingUp}`;
 }
 
 function timeout(network) {

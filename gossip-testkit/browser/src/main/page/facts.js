@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { countCopies } from "./copies.js";
+import { copiesOf, isPart } from "./copies.js";
 import { isRefused } from "./messages.js";
-import { delay, durationText, nameOf, opinions } from "./state.js";
+import { LARGE_KILOBYTES } from "./rules.js";
+import { delay, nameOf, opinion, opinions } from "./state.js";
 
 /* Queries about the network that the captions are built from. */
 
@@ -10,7 +11,6 @@ import { delay, durationText, nameOf, opinions } from "./state.js";
 const ROUND_MILLIS = 1000;
 
 export const seconds = (millis) => `${(millis / 1000).toFixed(1)} s`;
-export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 /** Returns the time since the given action was last performed. */
 export const since = (network, action) => network.millis - (network.step(action)?.millis ?? Infinity);
@@ -38,67 +38,60 @@ export function reachable(network, name) {
   return network.running.filter((node) => !network.hanging.has(node.name) && !isBeyond(node.name));
 }
 
-/** Returns a sentence such as "Block 1 reached all 8 nodes in 93 ms". */
-export function success(network, number) {
-  const time = durationText(lastDelay(network, network.block(number)));
-  return `Block ${number} reached all ${network.running.length} nodes in ${time}`;
+/** Returns the number of running nodes that got a block through anti-entropy. */
+export function pullers(network, number) {
+  return network.running.filter(({ id }) => arrivals(network, number).get(id)?.route === "pulled").length;
 }
 
-/**
- * Explains how a block reached every node under the current settings. Returns undefined until all copies have arrived.
- */
-export function spreadOf(network, number) {
-  if (!hasSettled(network, number)) {
-    return undefined;
-  }
-  const { all, parts, redundant, lost, pulled } = countCopies(network, network.block(number));
-  const result = success(network, number);
-  const rescue = pulled > 0 ? `${plural(pulled, "node")} pulled it through anti-entropy` : "other copies got through";
-  if (parts > 0) {
-    return `${result}. It was split into parts, so that all nodes could upload at the same time.`;
-  }
-  if (lost > 0) {
-    return `${result}, though ${lost} of ${all} copies were lost: ${rescue}.`;
-  }
-  if (network.settings.strategy.startsWith("prefix-tree")) {
-    return pulled > 0
-      ? `${result}: ${rescue}.`
-      : `${result}. All nodes use the same tree, so ${all} copies were enough.`;
-  }
-  const missed = pulled > 0 ? `, and ${plural(pulled, "node")} had to pull it through anti-entropy` : "";
-  const least = network.running.length - network.settings.orgs;
-  return `${result} with ${all} copies, ${redundant} of them redundant${missed}. A tree needs only ${least}.`;
+/** Whether a block was sent in parts. Until something has been sent, the settings decide. */
+export function isSplit(network, number) {
+  const copies = network.block(number) ? copiesOf(network, network.block(number)) : [];
+  const { strategy, size } = network.settings;
+  return copies.length > 0 ? copies.some(isPart) : strategy === "prefix-tree" && size >= LARGE_KILOBYTES;
 }
 
 const isAwake = (network, id) => !network.hanging.has(nameOf(network.state, id));
 
 /** Returns the IDs of the nodes that consider the given node alive or dead, excluding paused nodes. */
-function observers(network, id, opinion) {
-  return opinions(network.state, id)[opinion].filter((observer) => isAwake(network, observer));
+function observers(network, id, belief) {
+  return opinions(network.state, id)[belief].filter((observer) => isAwake(network, observer));
 }
 
-/** Whether every peer that knew the node has declared it dead. During a partition, only the other side counts. */
+/** Whether every unpaused peer that knows the node has declared it dead. */
 export function isDeadForOthers(network, name) {
-  const id = network.idOf(name);
-  const own = network.cutOff.length > 0 ? reachable(network, name).map((node) => node.id) : [];
-  return observers(network, id, "dead").length > 0 && observers(network, id, "alive").every((one) => own.includes(one));
+  const beliefs = beliefsAbout(network, network.idOf(name));
+  return beliefs.length > 0 && beliefs.every(({ isDead }) => isDead);
 }
 
-const awakeNodes = (network) => network.running.filter(({ id }) => isAwake(network, id));
+export const awakeNodes = (network) => network.running.filter(({ id }) => isAwake(network, id));
 
-function knowEachOther(network) {
-  const awake = awakeNodes(network);
-  return awake.every(({ id }) => observers(network, id, "alive").length === awake.length - 1);
+/** Returns the unpaused nodes that a node should know. Partitions and hidden organizations keep it from the others. */
+function expectedPeers(network, node) {
+  const isHidden = ({ name }) => name.startsWith(`org${network.settings.hidden}-`);
+  const isVisible = (peer) => peer.organization === node.organization || !(isHidden(peer) || isHidden(node));
+  return reachable(network, node.name).filter((peer) => peer.id !== node.id && isVisible(peer));
 }
 
-/** Whether all nodes, except paused ones, know each other and have the same blocks. */
+/** Returns the unpaused nodes that do not see all the peers as alive that they should know. */
+export function strangers(network) {
+  const isMissing = (node, peer) => opinion(network.state, node.id, peer.id) !== "alive";
+  return awakeNodes(network).filter((node) => expectedPeers(network, node).some((peer) => isMissing(node, peer)));
+}
+
+/** Whether the unpaused nodes that can reach each other know each other and have the same blocks. */
 export function areUnited(network) {
-  const heights = new Set(awakeNodes(network).map(({ id }) => network.heightOf(id)));
-  return heights.size === 1 && knowEachOther(network);
+  const isLevel = (node) => expectedPeers(network, node).every(({ id }) => network.heightOf(id) === network.heightOf(node.id));
+  return strangers(network).length === 0 && awakeNodes(network).every(isLevel);
+}
+
+/** Returns the set of opinions that the unpaused nodes on each side of a partition have of the other side's nodes. */
+export function opinionsAcross(network, side) {
+  const others = (node) => network.running.filter(({ name }) => side.includes(name) !== side.includes(node.name));
+  return new Set(awakeNodes(network).flatMap((node) => others(node).map(({ id }) => opinion(network.state, node.id, id))));
 }
 
 /** Whether any link connects the two sides of the last partition. */
-function haveMet(network) {
+export function haveMet(network) {
   const side = new Set(
     network
       .step("cut")
@@ -122,19 +115,6 @@ export function reconnectionIn(network) {
   const sinceRounds = network.running.map(({ id }) => network.uptimeOf(id) % interval);
   const isInRound = sinceRounds.some((millis) => millis < Math.min(ROUND_MILLIS, since(network, "heal")));
   return isInRound ? 0 : interval - Math.max(0, ...sinceRounds);
-}
-
-/** Returns the caption and the relevant message kinds after a partition has healed, as {look, kinds}. */
-export function reunionOf(network) {
-  if (!haveMet(network)) {
-    return {
-      look: "The partition has healed, but each side considers the other dead until its next attempt to reconnect.",
-      kinds: ["block"],
-    };
-  }
-  return knowEachOther(network)
-    ? { look: "Membership is restored. Watch anti-entropy fill the gaps.", kinds: ["block", "request", "digest"] }
-    : { look: "The sides are in contact. Watch handshakes restore the links.", kinds: ["block", "other"] };
 }
 
 export const timeoutMillis = (network) => 1000 * parseFloat(network.settings.timeout);
@@ -163,8 +143,8 @@ export function verdicts(network) {
 
 /** Returns what the running, unpaused nodes that know a member believe about it, as a list of {id, isDead}. */
 export function beliefsAbout(network, member) {
-  return ["alive", "dead"].flatMap((opinion) =>
-    observers(network, member, opinion).map((id) => ({ id, isDead: opinion === "dead" })),
+  return ["alive", "dead"].flatMap((belief) =>
+    observers(network, member, belief).map((id) => ({ id, isDead: belief === "dead" })),
   );
 }
 
@@ -173,16 +153,4 @@ export function forgeryOf(network) {
   const { millis = Infinity, value: victim } = network.step("forge") ?? {};
   const copies = network.traces.forged(millis, network.millis);
   return { victim, copies, rejected: copies.filter((copy) => copy.arrival <= network.millis && isRefused(copy)) };
-}
-
-/** Describes how many nodes rejected a forged heartbeat, and why. Returns undefined while it is in flight. */
-export function refusalOf(network) {
-  const { victim, copies, rejected } = forgeryOf(network);
-  if (since(network, "forge") <= 150 || copies.some(({ arrival }) => arrival + 20 > network.millis)) {
-    return undefined;
-  }
-  return rejected.length > 0
-    ? `All ${rejected.length} recipients rejected it because ${victim} did not sign it. Click the end of an arrow to ` +
-        "inspect the message."
-    : "The forged heartbeat did not reach any node.";
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { effectOf } from "./effects.js";
+import { obstacleOf } from "./outcomes.js";
 
 /**
  * An outcome is shown no sooner than SHORTEST_MILLIS after the action, so that the user can read the first caption. The
- * page stops waiting for an outcome after LONGEST_MILLIS.
+ * page stops waiting for an outcome after LONGEST_MILLIS, and says what is missing.
  */
 const SHORTEST_MILLIS = 200;
 const LONGEST_MILLIS = 120_000;
@@ -25,8 +26,6 @@ export class Guide {
   finished;
   /** The time at which the nodes became ready. */
   #begin;
-  /** The message loss that sets in when the nodes are ready. */
-  #loss;
   /** The step being described when no scene is active. */
   #told;
   #look = "";
@@ -40,10 +39,9 @@ export class Guide {
   }
 
   /** Starts a new run, with a scene if one is given. */
-  begin(scene, loss = "0") {
+  begin(scene) {
     this.leaveScene();
     this.scene = scene;
-    this.#loss = loss;
     this.#said = [];
   }
 
@@ -80,7 +78,7 @@ export class Guide {
       kinds: source.kinds?.(network) ?? SILENCE.kinds,
       topic: source.topic ?? SILENCE.topic,
       member: source.member?.(network, this.#told),
-      isWaiting: !this.#why && (Boolean(this.scene) || this.#isEffectToCome),
+      isWaiting: !this.#why && Boolean(source.why),
     };
     const last = this.#said.at(-1)?.caption;
     if (!last || Object.keys(caption).some((key) => String(caption[key]) !== String(last[key]))) {
@@ -92,18 +90,16 @@ export class Guide {
     return isOver;
   }
 
-  get #isEffectToCome() {
-    const { action, millis } = this.#told ?? {};
-    return Boolean(action && effectOf(action).why) && this.#network.millis - millis < LONGEST_MILLIS;
+  /** Returns what keeps the outcome from occurring, or "" if it is too early to say. */
+  #giveUp(since) {
+    const network = this.#network;
+    return network.planned === 0 && network.millis - since >= LONGEST_MILLIS ? obstacleOf(network, since) : "";
   }
 
   #playScene() {
     const network = this.#network;
     if (this.#why) {
       return false;
-    }
-    if (this.#begin === undefined && this.#loss !== "0") {
-      network.act("loss", this.#loss);
     }
     this.#begin ??= network.millis;
     for (let step = this.#next; this.#isDue(step); step = this.#next) {
@@ -112,7 +108,8 @@ export class Guide {
       }
     }
     this.#look = this.scene.look(network);
-    this.#why = (!this.#next && this.scene.why(network, this.#begin)) || "";
+    const waitingSince = Math.max(this.#begin, network.steps.at(-1)?.millis ?? 0);
+    this.#why = (!this.#next && this.scene.why(network, this.#begin)) || this.#giveUp(waitingSince);
     if (this.#why) {
       this.finished = this.scene;
     }
@@ -146,7 +143,8 @@ export class Guide {
     if (this.#network.millis - step.millis < SHORTEST_MILLIS) {
       return false;
     }
-    this.#why = effectOf(step.action).why?.(this.#network, step) ?? "";
+    const { why } = effectOf(step.action);
+    this.#why = why ? (why(this.#network, step) ?? this.#giveUp(step.millis)) : "";
     return this.#why !== "" && this.#network.planned === 0;
   }
 }

@@ -48,6 +48,8 @@ export class Network {
   #changeTimes;
   /** Node ID -> the times at which the node has started. */
   #startTimes;
+  /** The "dead" events, oldest first. */
+  #deaths;
   #ids = new Map();
 
   /** @param kinds the message kinds to show, as a shared set that the caller may modify */
@@ -65,6 +67,7 @@ export class Network {
       this.#periods = [];
       this.#changeTimes = new Set();
       this.#startTimes = new Map();
+      this.#deaths = [];
       this.#update();
     }
     return problem;
@@ -169,6 +172,9 @@ export class Network {
       }
       this.#changeTimes.delete(time);
     }
+    while (this.#deaths[0]?.millis < this.begin) {
+      this.#deaths.shift();
+    }
     return events.filter(({ type }) => type === "started").map(({ name }) => name);
   }
 
@@ -195,6 +201,9 @@ export class Network {
         return true;
       case "block":
         event.of = "";
+        return true;
+      case "dead":
+        this.#deaths.push(event);
         return true;
       case "unlink":
       case "stopped":
@@ -235,6 +244,11 @@ export class Network {
     return newestBlock(this.state, CHANNEL);
   }
 
+  /** Returns when nodes have declared a peer dead since the given time, as a list of {millis, node, peer, reason}. */
+  deathsSince(from) {
+    return this.#deaths.filter(({ millis }) => from <= millis && millis <= this.millis);
+  }
+
   /** Returns how long a running node has been running. */
   uptimeOf(id) {
     return this.millis - this.#startTimes.get(id).findLast((millis) => millis <= this.millis);
@@ -263,4 +277,10 @@ export function stepsOf(script) {
     action,
     value,
   }));
+}
+
+/** Returns the script with the given start, such as seed=1, followed by the given steps. */
+export function scriptOf(start, steps) {
+  const textOf = ({ millis, action, value }) => `${millis / 1000}s=${action}${value === "" ? "" : `:${value}`}`;
+  return [start, ...steps.map(textOf)].join("&");
 }

@@ -45,10 +45,10 @@ const { network, guide, player } = session;
 const story = new Story(session, (scene) => session.beginScene(scene));
 const rewind = new Rewind($("time"), network, (millis) => change(() => session.seek(millis)));
 const reader = new Reader(network, redraw);
-const actions = new Actions(network, (action, value) => change(() => session.act(action, value)), redraw);
-const rules = new Rules((name, value) => change(() => session.change(name, value)));
+const actions = new Actions(session, (action, value) => act(() => session.act(action, value)), redraw);
+const rules = new Rules((name, value) => act(() => session.change(name, value)));
 const presentation = new Presentation(session, change);
-const sharing = new Sharing(network, () => change(() => session.seek(network.end)));
+const sharing = new Sharing(session, () => change(() => session.seek(network.end)), updateAddress);
 
 /** The state, and the nodes that the user has selected in it: {state, observer, focused, hovered}. */
 const selection = {};
@@ -107,6 +107,14 @@ function change(apply) {
   redraw();
 }
 
+/** Applies an action or a setting. On a phone, its control is below the map, so this scrolls back to the caption. */
+function act(apply) {
+  change(apply);
+  if ($("story").getBoundingClientRect().top < 0 || canvas.getBoundingClientRect().bottom > innerHeight) {
+    $("story").scrollIntoView();
+  }
+}
+
 // ---- rendering
 
 /** Schedules a redraw for the next frame. Repeated calls are coalesced. At full speed, it does not wait for a frame. */
@@ -127,6 +135,7 @@ function draw(now) {
     isIdle = true;
     player.play(false);
   }
+  sharing.update();
   if (player.isHasty && now - drawn < HASTY_MILLIS) {
     redraw();
     return;
@@ -200,7 +209,7 @@ function earlierDrawing(scene) {
 function showTexts() {
   panelTimer = undefined;
   panelsShown = performance.now();
-  const { state, spread, timeouts, observer } = drawing;
+  const { state, spread, timeouts } = drawing;
   const order = figure.picture.order.filter((id) => state.nodes.has(id));
   const names = order.map((id) => nameOf(state, id));
   const channels = [CHANNEL, ...names.map((name) => `heartbeats of ${name}`)];
@@ -222,16 +231,21 @@ function showTexts() {
   }
   showCurves(spread.block);
   actions.show(names);
-  rules.show(network.settings);
+  rules.show(session.outlook.settings);
   reader.show();
   story.show(player.isMoving);
   presentation.show();
   setText($("play"), player.isPlaying ? "Pause" : "Play");
   setText($("pace"), isIdle ? `Paused after ${IDLE_MINUTES} minutes without input` : player.paceText);
-  if (network.planned === 0 && !network.isPast) {
-    writeAddress(network.script, {
+  updateAddress();
+}
+
+/** Records the run in the URL. While the user only looks at the past, the URL keeps the whole run. */
+function updateAddress() {
+  if (!network.isPast) {
+    writeAddress(session.script, {
       scene: guide.scene?.id,
-      node: observer && nameOf(state, observer),
+      node: selection.observer && nameOf(network.state, selection.observer),
       channel: chosenChannel,
     });
   }

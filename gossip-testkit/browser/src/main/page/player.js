@@ -64,6 +64,11 @@ export class Player {
     return this.#network.millis < this.#hurryUntil;
   }
 
+  /** The time at which the hurry ends. */
+  get hurryEnd() {
+    return this.#hurryUntil;
+  }
+
   /** The fraction of the hurry that is done. */
   get progress() {
     return (this.#network.millis - this.#hurryFrom) / (this.#hurryUntil - this.#hurryFrom);

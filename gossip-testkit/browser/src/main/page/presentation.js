@@ -9,13 +9,17 @@ const $ = (id) => document.getElementById(id);
 /** The presentation mode, in which each sentence of a scene is a slide. page.css decides what the mode shows. */
 export class Presentation {
   #session;
+  #change;
+  /** The moves that wait for a scene to reach its conclusion, because its slides are unknown until then. */
+  #deferred = [];
 
   /** @param change applies a function that changes the session, and shows the effect */
   constructor(session, change) {
     this.#session = session;
+    this.#change = change;
     $("present").onclick = () => change(() => this.#enter());
-    $("back").onclick = () => change(() => this.#back());
-    $("next").onclick = () => change(() => this.#next());
+    $("back").onclick = () => this.#move(() => this.#back());
+    $("next").onclick = () => this.#move(() => this.#next());
     $("exit").onclick = () => change(() => this.turn(false));
     document.addEventListener("keydown", (event) => {
       const button = { PageUp: $("back"), PageDown: $("next") }[event.key];
@@ -33,6 +37,7 @@ export class Presentation {
   /** Enters the mode at the start of the current scene, or of another scene if there is none, or leaves the mode. */
   turn(isOn) {
     const session = this.#session;
+    this.#deferred = [];
     if (isOn) {
       session.guide.scene ? session.repeatScene() : session.beginScene(session.guide.finished ?? SCENES[0]);
     }
@@ -53,6 +58,17 @@ export class Presentation {
       keepInHistory();
     }
     this.turn(true);
+  }
+
+  #move(move) {
+    this.#deferred.push(move);
+    this.#performDeferred();
+  }
+
+  #performDeferred() {
+    while (this.#deferred.length > 0 && !this.#session.isConcluding) {
+      this.#change(this.#deferred.shift());
+    }
   }
 
   /** Plays to the next sentence. If the scene is already playing, skips the rest of the animation. */
@@ -92,6 +108,7 @@ export class Presentation {
 
   /** Marks a button that has nowhere to go. Unlike a disabled button, it keeps the focus. */
   show() {
+    this.#performDeferred();
     const { guide, player } = this.#session;
     if (this.isOn) {
       setText($("slide"), player.isMoving ? "Playing" : guide.scene.title);

@@ -17,7 +17,7 @@ const STRATEGIES = {
 };
 
 /** The prefix tree splits blocks of at least this size. */
-const LARGE_KILOBYTES = 64;
+export const LARGE_KILOBYTES = 64;
 
 /** The settings that are always visible. */
 const EXPERIMENTS = [
@@ -42,8 +42,8 @@ const RULES = [
   },
 ];
 
-/** Says how blocks spread under the given settings, such as "random gossip with fan-out 3". */
-export function strategyText({ strategy, fanout, size }) {
+/** Says how a block has spread under the given settings, such as "random gossip with fan-out 3". */
+export function strategyText({ strategy, fanout, size }, isSplit) {
   if (strategy === "fabric-push") {
     return `random gossip with fan-out ${fanout}`;
   }
@@ -53,7 +53,7 @@ export function strategyText({ strategy, fanout, size }) {
   if (size < LARGE_KILOBYTES) {
     return "gossip along a tree";
   }
-  return strategy === "prefix-tree" ? "split into parts" : "sent whole";
+  return isSplit ? "split into parts" : "sent whole";
 }
 
 /** Lists the network conditions that differ from the defaults, such as ["33% loss"]. */

@@ -1,24 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { copiesOf, countCopies } from "./copies.js";
+import { copiesOf } from "./copies.js";
 import {
   allHave,
   areUnited,
   arrivals,
   hasSettled,
   isDeadForOthers,
+  isSplit,
   lastDelay,
-  plural,
+  pullers,
   reachable,
-  refusalOf,
-  reunionOf,
   seconds,
   since,
-  spreadOf,
-  success,
   verdicts,
 } from "./facts.js";
-import { durationText, nameOf } from "./state.js";
+import { copies, detectionOf, refusalOf, reunionOf, spreadOf, success, usesTree } from "./outcomes.js";
+import { LARGE_KILOBYTES } from "./rules.js";
+import { durationText, nameOf, plural } from "./state.js";
 
 /*
  * A scene has the following fields. All functions receive the network.
@@ -53,6 +52,11 @@ function busiest(network) {
   const count = (id) => senders.filter((sender) => sender === id).length;
   const relays = senders.filter((id) => arrivals(network, 1).get(id)?.from).sort((a, b) => count(b) - count(a));
   return nameOf(network.state, relays[0] ?? network.running.at(-1).id);
+}
+
+/** Returns how many messages with block 1 or a part of it a node has sent. */
+function forwardedBy(network, name) {
+  return network.traces.ofBlock(1, network.millis).filter(({ from }) => from === network.idOf(name)).length;
 }
 
 /** Returns the second half of each organization's nodes. */
@@ -102,7 +106,9 @@ export const SCENES = [
     settings: { loss: "33" },
     steps: [PUBLISH],
     look: ({ settings }) =>
-      `The network loses ${settings.loss}% of messages. See which nodes miss the block and how they recover.`,
+      settings.loss === "0"
+        ? "The network loses no messages. Choose a message loss and compare."
+        : `The network loses ${settings.loss}% of messages. See which nodes miss the block and how they recover.`,
     why: (network) => spreadOf(network, 1),
   },
   {
@@ -120,19 +126,19 @@ export const SCENES = [
         return { title: network.block(2) ? `Block 2, after ${stopped} has failed` : `${stopped} has failed` };
       }
       const note = [{ text: "busiest relay", colour: "--ink", isBold: true }];
-      return allHave(network, 1) ? { title, notes: new Map(notes).set(network.idOf(busiest(network)), note) } : {};
+      const hasRelay = allHave(network, 1) && forwardedBy(network, busiest(network)) > 0;
+      return hasRelay ? { title, notes: new Map(notes).set(network.idOf(busiest(network)), note) } : {};
     },
     look: (network) => {
       const stopped = network.step("stop")?.value;
-      return stopped
-        ? `${stopped} forwarded the most copies and has now stopped. See who takes over for block 2.`
-        : "See which node forwards the most copies of block 1. That node will be stopped.";
+      if (!stopped) {
+        return "See which node forwards the most copies of block 1. That node will be stopped.";
+      }
+      const count = forwardedBy(network, stopped);
+      const load = isSplit(network, 1) ? plural(count, "part") : copies(count);
+      return `${stopped} forwarded ${load} of block 1 and has now stopped. See how block 2 spreads without it.`;
     },
-    why: (network) =>
-      hasSettled(network, 2)
-        ? `${success(network, 2)}. The tree skips dead nodes, so other nodes ` +
-          `took over for ${network.step("stop").value}.`
-        : undefined,
+    why: (network) => (hasSettled(network, 2) ? `${success(network, 2)}. ${replacementOf(network)}` : undefined),
   },
   {
     id: "partition",
@@ -155,17 +161,11 @@ export const SCENES = [
           : reunionOf(network).look;
       }
       return isAtCut(network)
-        ? `Only ${arrivals(network, 1).size} of ${network.running.length} nodes have block 1. Nothing crosses ` +
-            "the partition."
+        ? `Block 1 has reached only ${arrivals(network, 1).size} of ${plural(network.running.length, "node")}. ` +
+            "Nothing crosses the partition."
         : `A partition splits the network in two. See how far block 1 spreads from ${COURIER}.`;
     },
-    why: (network) => {
-      const late = [...arrivals(network, 1).values()].filter(({ millis }) => millis > network.step("heal").millis);
-      return allHave(network, 1)
-        ? `After ${seconds(since(network, "heal"))}, the ${plural(late.length, "other node")} had block 1 too. The ` +
-            "two sides had to reconnect, and then anti-entropy filled the gap."
-        : undefined;
-    },
+    why: (network) => (allHave(network, 1) ? recoveryOf(network) : undefined),
   },
   {
     id: "large",
@@ -178,31 +178,36 @@ export const SCENES = [
       { ...PUBLISH, isDue: (network) => since(network, "strategy") > 5000 && areUnited(network) },
     ],
     before: (network) => justBefore(splitting(network)),
-    look: (network) =>
-      splitting(network)
-        ? "Now the publisher splits the block and sends each peer different parts, which the peers exchange."
-        : "A node cannot forward a block until it has all of it. Until then, only the publisher is uploading.",
-    why: (network) => {
-      if (!hasSettled(network, 2)) {
-        return undefined;
+    look: (network) => {
+      if (isSplit(network, splitting(network) ? 2 : 1)) {
+        return "Now the publisher splits the block and sends each peer different parts, which the peers exchange.";
       }
-      const [whole, split] = [1, 2].map((number) => durationText(lastDelay(network, network.block(number))));
-      return countCopies(network, network.block(2)).parts > 0
-        ? `The whole block took ${whole} and the split block ${split}. With parts, all nodes upload at the same time.`
-        : `The blocks took ${whole} and ${split}. Blocks smaller than 64 KB are not split.`;
+      return splitting(network)
+        ? "Now the nodes may split large blocks. See whether they split block 2."
+        : "A node cannot forward a block until it has all of it. Until then, only the publisher is uploading.";
     },
+    why: (network) => (hasSettled(network, 2) ? comparisonOfSizes(network) : undefined),
   },
   {
     id: "organizations",
     title: "Organizations",
     settings: { nodes: "4", orgs: "3" },
     steps: [PUBLISH],
-    look: () => "Several organizations share one ledger. See where each organization gets the block.",
-    why: (network) =>
-      hasSettled(network, 1)
-        ? `${success(network, 1)}. One node in each organization gets it from the orderer, because blocks are pushed ` +
-          "only within an organization. A node that falls behind can still request them from another one."
-        : undefined,
+    look: ({ settings }) =>
+      settings.orgs === "1"
+        ? "There is only one organization. Choose more and compare."
+        : "Several organizations share one ledger. See where each organization gets the block.",
+    why: (network) => {
+      const { orgs, hidden } = network.settings;
+      if (orgs === "1" || !hasSettled(network, 1)) {
+        return spreadOf(network, 1);
+      }
+      return (
+        `${success(network, 1)}. One node in each organization gets it from the orderer, because blocks are pushed ` +
+        "only within an organization." +
+        (hidden === "0" ? " A node that falls behind can still request them from another one." : "")
+      );
+    },
   },
   {
     id: "heartbeat",
@@ -219,9 +224,9 @@ export const SCENES = [
       const heartbeat = network.heartbeat(COURIER);
       const isOver = heartbeat?.published >= begin && hasDiedDown(network, heartbeat);
       return isOver
-        ? `${heartbeat.arrivals.size} of ${network.running.length} nodes knew within ` +
-            `${lastDelay(network, heartbeat)} ms that ${COURIER} is alive. With a fan-out of ` +
-            `${network.settings.fanout}, that took ${heartbeat.copies.length} copies.`
+        ? `${heartbeat.arrivals.size} of ${plural(network.running.length, "node")} knew within ` +
+            `${durationText(lastDelay(network, heartbeat))} that ${COURIER} is alive. With a fan-out of ` +
+            `${network.settings.fanout}, that took ${copies(heartbeat.copies.length)}.`
         : undefined;
     },
   },
@@ -234,19 +239,15 @@ export const SCENES = [
     kinds: () => ["heartbeat"],
     slow: 0.45,
     soon: 2,
-    steps: [{ action: "pause", value: (network) => network.running.at(-2).name, isDue: AT_ONCE }],
+    steps: [{ action: "pause", value: (network) => (network.running.at(-2) ?? network.running[0]).name, isDue: AT_ONCE }],
     otherMember: (network) => wronglyDead(network) && network.step("pause").value,
     look: (network) =>
       `${network.step("pause")?.value ?? "A node"} is paused, and ${network.settings.loss}% of messages are lost. ` +
       "The failure detector declares a node dead when its timeout runs out. Watch the rings.",
     why: (network) => {
-      const { value } = network.step("pause");
-      const mistake = wronglyDead(network);
-      const wrong = mistake
-        ? `Lost heartbeats also got ${mistake} declared dead: a false positive`
-        : "There was no false positive";
-      return isDeadForOthers(network, value) && (mistake || since(network, "pause") > 30_000)
-        ? `Every peer declared ${value} dead when its timeout ran out. ${wrong}. A longer timeout is safer but slower.`
+      const detection = detectionOf(network, network.step("pause"));
+      return detection && (wronglyDead(network) || since(network, "pause") > 30_000)
+        ? `${detection}. ${mistakeOf(network)}. A longer timeout is safer but slower.`
         : undefined;
     },
   },
@@ -263,6 +264,65 @@ export const SCENES = [
     why: refusalOf,
   },
 ];
+
+/** Says how block 2 got around the node that has stopped. */
+function replacementOf(network) {
+  const { value: stopped } = network.step("stop");
+  const pulled = pullers(network, 2);
+  if (pulled > 0) {
+    return `${plural(pulled, "node")} pulled it through anti-entropy.`;
+  }
+  if (!usesTree(network)) {
+    return `Without a fixed route, no node depended on ${stopped}.`;
+  }
+  return `The tree skips dead nodes${forwardedBy(network, stopped) > 0 ? `, so others took over for ${stopped}` : ""}.`;
+}
+
+/** Says how block 1 reached the other side of the healed partition. */
+function recoveryOf(network) {
+  const healed = network.step("heal").millis;
+  const late = [...arrivals(network, 1).values()].filter(({ millis }) => millis > healed);
+  if (late.length === 0) {
+    return "Every node had block 1 before the partition healed.";
+  }
+  const time = seconds(Math.max(...late.map(({ millis }) => millis)) - healed);
+  const who = late.length === 1 ? "the other node" : `the ${late.length} other nodes`;
+  const way = late.some(({ route }) => route === "pulled") ? "anti-entropy filled the gap" : "the block was pushed";
+  return `After ${time}, ${who} had block 1 too. The two sides had to reconnect, and then ${way}.`;
+}
+
+/** Compares the times of blocks 1 and 2, and names the cause of the difference as far as it is known. */
+function comparisonOfSizes(network) {
+  const [first, second] = [1, 2].map((number) => lastDelay(network, network.block(number)));
+  if (isSplit(network, 1) || !isSplit(network, 2)) {
+    const isSmall = network.settings.size < LARGE_KILOBYTES;
+    const whole = isSmall ? `Blocks smaller than ${LARGE_KILOBYTES} KB are not split.` : "Block 2 was not split.";
+    const how = isSplit(network, 2) ? "Both were split into parts." : whole;
+    return `The blocks took ${durationText(first)} and ${durationText(second)}. ${how}`;
+  }
+  const result = `The whole block took ${durationText(first)} and the split block ${durationText(second)}.`;
+  const pulled = [2, 1].find((number) => pullers(network, number) > 0);
+  if (pulled) {
+    return `${result} ${plural(pullers(network, pulled), "node")} pulled block ${pulled} through anti-entropy.`;
+  }
+  if (network.settings.bandwidth === "0") {
+    return `${result} Parts pay off only if the bandwidth is limited.`;
+  }
+  return `${result} ${second < first ? "With parts, all nodes upload at the same time." : "The parts saved no time."}`;
+}
+
+/** Says whether a running node has been declared dead since the pause, and why. */
+function mistakeOf(network) {
+  const { value: paused, millis } = network.step("pause");
+  const mistakes = network.deathsSince(millis).filter(({ peer }) => peer !== network.idOf(paused));
+  const mistake = mistakes.findLast(({ peer }) => peer === network.idOf(wronglyDead(network))) ?? mistakes.at(-1);
+  if (!mistake) {
+    return "There was no false positive";
+  }
+  const missed = network.settings.loss === "0" ? "Late heartbeats" : "Lost heartbeats";
+  const cause = mistake.reason === "silent" ? missed : "A failed connection";
+  return `${cause} also got ${nameOf(network.state, mistake.peer)} declared dead: a false positive`;
+}
 
 /** Whether all copies of a heartbeat have arrived, and the nodes have had time to forward it. */
 function hasDiedDown(network, heartbeat) {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { curveOfBlock } from "./drawing.js";
+import { allHave } from "./facts.js";
 import { Guide } from "./guide.js";
-import { Network, stepsOf } from "./network.js";
+import { Network, scriptOf, stepsOf } from "./network.js";
+import { outlookAfter, outlookOf } from "./outlook.js";
 import { Player } from "./player.js";
 
 /** The time by which all nodes have discovered each other. */
@@ -11,6 +13,10 @@ export const READY_MILLIS = 3000;
 /** Changing these settings starts or restarts nodes, which then need time to discover each other. */
 const RESTARTING = ["nodes", "orgs", "hidden", "heartbeat", "timeout", "strategy", "fanout"];
 const RESTART_MILLIS = 2000;
+
+/** In a scene, these settings set in when the nodes are ready, because they would hinder discovery. */
+const LATE = ["loss", "delay"];
+const isLateSetting = ({ millis, action }) => millis === READY_MILLIS && LATE.includes(action);
 
 /** These settings carry over from one scene to the next. */
 const SIZES = ["nodes", "orgs", "hidden"];
@@ -25,10 +31,10 @@ export class Session {
   player;
   /** The most recent error message, or "". */
   problem = "";
-  /** The chart's curve for the last block of the previous run. */
+  /** The chart's curve for the last block of the latest earlier run in which that block reached every node. */
   previous;
-  /** A user action that is deferred until the nodes are ready: {action, value}. */
-  pending;
+  /** The user actions that are deferred until the nodes are ready, as a list of {action, value}. */
+  pending = [];
   /** Whether playback pauses whenever the caption's sentence changes. */
   waitsAtTurns = false;
   #seed = "seed=1";
@@ -37,7 +43,11 @@ export class Session {
   /** The time from which the user can follow the run. */
   #shownFrom = READY_MILLIS;
   /** Whether the scene is running to its conclusion without waiting at turns. */
-  #isConcluding = false;
+  isConcluding = false;
+  /** The script with which the run was opened. */
+  #opened;
+  /** While the run is being repeated, the outlook at the time to which the user has rewound. */
+  #rewound;
   #listener;
 
   /**
@@ -52,19 +62,43 @@ export class Session {
     this.#listener = listener;
   }
 
-  /** Starts the run that a link describes. */
+  /** The script for a link to the run, including the steps that are still to come. */
+  get script() {
+    const { network, player, pending } = this;
+    if (pending.length === 0) {
+      return network.planned > 0 ? this.#opened : network.script;
+    }
+    let millis = player.hurryEnd;
+    const steps = stepsOf(network.planned > 0 ? this.#opened : network.script).filter((step) => step.millis <= millis);
+    for (const step of pending) {
+      steps.push({ ...step, millis });
+      millis += RESTARTING.includes(step.action) ? RESTART_MILLIS : 0;
+    }
+    return scriptOf(this.#seed, steps);
+  }
+
+  /** The network as it will be once the user's choices have taken effect. See outlook.js. */
+  get outlook() {
+    const isStarting = this.player.isHurrying && this.network.planned > 0 && !this.#rewound;
+    const late = isStarting ? stepsOf(this.#opened).filter(isLateSetting) : [];
+    return [...late, ...this.pending].reduce(outlookAfter, this.#rewound ?? outlookOf(this.network));
+  }
+
+  /** Starts the run that a link describes. The scene applies only if the run has no steps besides the scene's. */
   follow(script, scene, mayPlay) {
     const steps = stepsOf(script);
-    const isOwnChoice = ({ millis, action, value }) =>
-      (millis === 0 || action === "loss") && scene?.settings?.[action] !== value;
+    const isSetting = (step) => step.millis === 0 || isLateSetting(step);
+    const isOwnChoice = (step) => isSetting(step) && scene?.settings?.[step.action] !== step.value;
+    const taken = steps.filter((step) => !isSetting(step));
+    const isScene = scene && taken.every(({ action }, i) => action === scene.steps[i]?.action);
     this.#seed = /seed=[^&]*/.exec(script)?.[0] ?? "seed=1";
     this.#chosen = Object.fromEntries(steps.filter(isOwnChoice).map(({ action, value }) => [action, value]));
-    if (scene && steps.every(({ millis, action }) => millis === 0 && action !== "loss")) {
+    if (isScene && taken.length === 0) {
       this.#play(scene);
     } else {
       const first = steps.find(({ millis }) => millis >= BEFORE_STEP_MILLIS);
       this.#open(script, first ? first.millis - BEFORE_STEP_MILLIS : READY_MILLIS, steps.length > 0 || mayPlay);
-      this.guide.begin(this.problem ? undefined : scene);
+      this.guide.begin(isScene && !this.problem ? scene : undefined);
     }
   }
 
@@ -78,7 +112,7 @@ export class Session {
   /** Starts a scene like beginScene, and runs at full speed to its conclusion. */
   concludeScene(scene) {
     this.beginScene(scene);
-    this.#isConcluding = true;
+    this.isConcluding = true;
     this.player.skip();
   }
 
@@ -92,24 +126,28 @@ export class Session {
     this.guide.finished = this.previous = undefined;
   }
 
-  /** Plays a scene from its start. Message loss sets in later than the other settings, so that discovery is quick. */
   #play(scene) {
-    const { loss, ...settings } = { ...scene.settings, ...this.#chosen };
-    const script = [this.#seed, ...Object.entries(settings).map(([name, value]) => `0s=${name}:${value}`)].join("&");
+    const stepOf = ([action, value]) => ({ millis: LATE.includes(action) ? READY_MILLIS : 0, action, value });
+    const steps = Object.entries({ ...scene.settings, ...this.#chosen }).map(stepOf);
+    steps.sort((a, b) => a.millis - b.millis);
+    const script = scriptOf(this.#seed, steps);
     const { network } = this;
     if (script === network.script && network.planned === 0 && network.end <= READY_MILLIS) {
       this.#show(READY_MILLIS, true);
     } else {
       this.#open(script, READY_MILLIS, true);
     }
-    this.guide.begin(scene, loss);
+    this.guide.begin(scene);
   }
 
   #open(script, ready, isPlaying) {
     const { network } = this;
     const block = network.state && network.newest;
-    this.previous = block?.arrivals.size > 1 ? curveOfBlock(network, block, "Previous run") : this.previous;
+    if (block?.arrivals.size > 1 && allHave(network, block.number)) {
+      this.previous = curveOfBlock(network, block, "Previous run");
+    }
     const problem = network.open(script);
+    this.#opened = script;
     if (problem) {
       this.#seed = "seed=1";
       this.#chosen = {};
@@ -121,8 +159,9 @@ export class Session {
 
   #show(ready, isPlaying) {
     this.problem = "";
-    this.pending = undefined;
-    this.#isConcluding = false;
+    this.pending = [];
+    this.#rewound = undefined;
+    this.isConcluding = false;
     this.#shownFrom = Math.min(ready, READY_MILLIS);
     this.player.hurry(ready, isPlaying);
     this.#listener.onOpened();
@@ -147,14 +186,16 @@ export class Session {
   act(action, value) {
     const { network, player } = this;
     if (network.isPast) {
+      const outlook = outlookOf(network);
       this.#open(network.script, Math.ceil(network.millis), true);
+      this.#rewound = outlook;
       this.guide.begin(undefined);
-    } else if (!player.isHurrying || action in network.settings) {
+    } else if (!player.isHurrying || (action in network.settings && this.pending.length === 0)) {
       this.#actNow(action, value);
       return;
     }
     this.guide.leaveScene();
-    this.pending = { action, value };
+    this.pending.push({ action, value });
     player.isPlaying = true;
   }
 
@@ -175,7 +216,7 @@ export class Session {
 
   /** Pauses, and moves to a time that has been recorded unless the nodes are still starting. */
   seek(millis) {
-    this.#isConcluding = false;
+    this.isConcluding = false;
     this.player.play(false);
     if (!this.player.isHurrying) {
       this.player.hurry(0, false);
@@ -195,7 +236,7 @@ export class Session {
     } else if (!network.isPast && guide.caption.why) {
       player.play(false);
     }
-    const waits = this.waitsAtTurns && !this.#isConcluding;
+    const waits = this.waitsAtTurns && !this.isConcluding;
     const turn = waits && guide.turns.find((millis) => from < millis && millis <= network.millis);
     if (turn) {
       this.seek(turn);
@@ -205,15 +246,26 @@ export class Session {
   /** Performs what is due at the end of the run. */
   #extend(isTick) {
     const { network, player, guide } = this;
-    if (this.pending && !player.isHurrying) {
-      const { action, value } = this.pending;
-      this.pending = undefined;
-      this.#actNow(action, value);
+    if (this.pending.length > 0 && !player.isHurrying) {
+      this.#performPending();
     } else if (isTick && !player.isHurrying && guide.update()) {
+      this.isConcluding = false;
       player.play(false);
     }
     if (isTick && network.millis >= this.#shownFrom) {
       this.#listener.onRecorded();
     }
+  }
+
+  /** Performs the deferred actions, up to one that restarts nodes, and keeps the first error message. */
+  #performPending() {
+    let firstProblem = "";
+    this.#rewound = undefined;
+    while (this.pending.length > 0 && !this.player.isHurrying) {
+      const { action, value } = this.pending.shift();
+      this.#actNow(action, value);
+      firstProblem ||= this.problem;
+    }
+    this.problem = firstProblem;
   }
 }

@@ -14,16 +14,25 @@ const $ = (id) => document.getElementById(id);
 
 /** Lets the user share a run as a link or as a command. */
 export class Sharing {
-  #network;
+  #session;
+  #stop;
+  /** Whether the user has asked for the command, which needs the trace of a run that is still being prepared. */
+  #owesCommand = false;
 
-  /** @param stop pauses playback at the end of the run, so that the run has a fixed duration */
-  constructor(network, stop) {
-    this.#network = network;
-    $("copy-link").onclick = () =>
+  /**
+   * @param stop pauses playback at the end of the run, so that the run has a fixed duration
+   * @param updateAddress brings the URL up to date
+   */
+  constructor(session, stop, updateAddress) {
+    this.#session = session;
+    this.#stop = stop;
+    $("copy-link").onclick = () => {
+      updateAddress();
       copy($("copy-link"), "The link", linkToRun(), "Anyone who opens it sees the same run.");
+    };
     $("copy-command").onclick = () => {
-      stop();
-      this.#copyCommand();
+      this.#owesCommand = true;
+      this.update();
     };
     $("close-copy").onclick = close;
     document.addEventListener("click", ({ target }) => !target.closest("#copy, #sharing") && close());
@@ -37,10 +46,19 @@ export class Sharing {
     close();
   }
 
-  #copyCommand() {
-    const end = Math.ceil(this.#network.millis);
-    this.#network.runUntil(end);
-    const { script, trace } = this.#network;
+  /** Copies the command if the user has asked for it and the run has all of the user's actions. */
+  update() {
+    if (this.#owesCommand && !this.#session.player.isHurrying) {
+      this.#owesCommand = false;
+      this.#stop();
+      this.#copyCommand(this.#session.network);
+    }
+  }
+
+  #copyCommand(network) {
+    const end = Math.ceil(network.millis);
+    network.runUntil(end);
+    const { script, trace } = network;
     // PowerShell passes the quotes to hearsay.cmd only if the argument has a space. Without them, & ends the command.
     const command = `hearsay simulate --script '${script.replaceAll("&", "& ")}' --duration ${end / 1000}s`;
     copy($("copy-command"), "The command", command, `It replays this run in a terminal, with the trace ${trace}.`);

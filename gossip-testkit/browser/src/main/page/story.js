@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { plural } from "./facts.js";
 import { setText } from "./panels.js";
 import { SCENES } from "./scenes.js";
 import { READY_MILLIS } from "./session.js";
+import { plural } from "./state.js";
 
 const WELCOME =
   "These nodes keep copies of a ledger in sync by gossip, with no central coordinator. Choose a scene above, or " +
@@ -62,7 +62,7 @@ export class Story {
     const { guide, pending } = this.#session;
     const { scene, look, why } = guide.caption;
     const before = $("story").textContent;
-    setText($("look"), look || (scene || pending ? "The nodes are discovering each other." : WELCOME));
+    setText($("look"), look || (scene || pending.length > 0 ? "The nodes are discovering each other." : WELCOME));
     setText($("why"), why);
     if ($("story").textContent !== before) {
       this.#captionChanged = performance.now();
@@ -74,8 +74,8 @@ export class Story {
     $("progress").hidden = !player.isHurrying;
     if (player.isHurrying) {
       const nodes = network.settings.nodes * network.settings.orgs;
-      const starting = network.millis > 0 ? `Starting ${nodes} nodes` : "Starting the nodes";
-      const task = network.millis > READY_MILLIS && pending ? "Repeating the run" : starting;
+      const starting = network.millis > 0 ? `Starting ${plural(nodes, "node")}` : "Starting the nodes";
+      const task = network.millis > READY_MILLIS && pending.length > 0 ? "Repeating the run" : starting;
       setText($("progress-text"), `${task}: ${Math.floor(100 * player.progress)}%`);
       $("progress-bar").value = player.progress;
     }

@@ -217,7 +217,7 @@ class LectureHallTest {
     }
     assertThat(slides).doesNotHaveDuplicates();
     assertThat(slides.get(0)).contains("A partition splits the network");
-    assertThat(slides.get(1)).contains("Only 2 of 4 nodes");
+    assertThat(slides.get(1)).contains("only 2 of 4 nodes");
     assertThat(slides.get(2)).contains("The partition has healed");
 
     for (String slide : slides.reversed().subList(1, slides.size())) {

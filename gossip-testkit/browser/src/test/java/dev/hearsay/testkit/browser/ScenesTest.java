@@ -40,7 +40,7 @@ class ScenesTest {
     ENDS.put("large", "The whole block took [\\d.]+ s and the split block \\d+ ms.*");
     ENDS.put("organizations", "Block 1 reached all 12 nodes .*gets it from the orderer.*");
     ENDS.put("heartbeat", "\\d of 8 nodes knew within \\d+ ms.*");
-    ENDS.put("timeout", "Every peer declared org1-peer6 dead when its timeout ran out.*");
+    ENDS.put("timeout", "Every peer declared org1-peer6 dead within .* when its timeout ran out.*");
     ENDS.put("forgery", "All 7 recipients rejected it because org1-peer3 did not sign it.*");
   }
 
@@ -175,7 +175,7 @@ class ScenesTest {
   void whatIsDoneByHandEndsTheSceneAndIsTold() {
     page.prefer("prefers-reduced-motion", "reduce");
     open("");
-    page.evaluate("document.querySelector('" + button("loss") + "').click()");
+    page.evaluate("document.querySelector('" + button("partition") + "').click()");
     page.evaluate("document.getElementById('publish').click()");
     page.awaitText("why", "7 copies were enough");
     assertThat(page.text("look")).startsWith("org1-peer0 publishes block 1");
