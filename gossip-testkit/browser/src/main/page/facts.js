@@ -80,14 +80,17 @@ export function strangers(network) {
 
 /** Whether the unpaused nodes that can reach each other know each other and have the same blocks. */
 export function areUnited(network) {
-  const isLevel = (node) => expectedPeers(network, node).every(({ id }) => network.heightOf(id) === network.heightOf(node.id));
+  const isLevel = (node) =>
+    expectedPeers(network, node).every(({ id }) => network.heightOf(id) === network.heightOf(node.id));
   return strangers(network).length === 0 && awakeNodes(network).every(isLevel);
 }
 
 /** Returns the set of opinions that the unpaused nodes on each side of a partition have of the other side's nodes. */
 export function opinionsAcross(network, side) {
   const others = (node) => network.running.filter(({ name }) => side.includes(name) !== side.includes(node.name));
-  return new Set(awakeNodes(network).flatMap((node) => others(node).map(({ id }) => opinion(network.state, node.id, id))));
+  return new Set(
+    awakeNodes(network).flatMap((node) => others(node).map(({ id }) => opinion(network.state, node.id, id))),
+  );
 }
 
 /** Whether any link connects the two sides of the last partition. */

@@ -105,7 +105,8 @@ export function reunionOf(network) {
     return { look: "The sides are in contact. Watch handshakes restore the links.", kinds: ["block", "other"] };
   }
   const across = opinionsAcross(network, network.step("cut")?.value.split(",") ?? []);
-  const state = across.has("dead") && !across.has("alive") ? "each side considers the other dead" : "no link crosses it";
+  const state =
+    across.has("dead") && !across.has("alive") ? "each side considers the other dead" : "no link crosses it";
   return { look: `The partition has healed, but ${state} until the next attempt to reconnect.`, kinds: ["block"] };
 }
 

@@ -239,7 +239,9 @@ export const SCENES = [
     kinds: () => ["heartbeat"],
     slow: 0.45,
     soon: 2,
-    steps: [{ action: "pause", value: (network) => (network.running.at(-2) ?? network.running[0]).name, isDue: AT_ONCE }],
+    steps: [
+      { action: "pause", value: (network) => (network.running.at(-2) ?? network.running[0]).name, isDue: AT_ONCE },
+    ],
     otherMember: (network) => wronglyDead(network) && network.step("pause").value,
     look: (network) =>
       `${network.step("pause")?.value ?? "A node"} is paused, and ${network.settings.loss}% of messages are lost. ` +

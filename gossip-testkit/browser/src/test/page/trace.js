@@ -26,7 +26,10 @@ const ofType = (...types) => events.filter(({ type }) => types.includes(type));
 export function trace() {
   const names = new Map(ofType("started").map(({ node, name }) => [node, name]));
   const named = (list) =>
-    list.map((event) => ({ ...event, ...Object.fromEntries(["node", "peer", "to"].map((key) => [key, names.get(event[key])])) }));
+    list.map((event) => ({
+      ...event,
+      ...Object.fromEntries(["node", "peer", "to"].map((key) => [key, names.get(event[key])])),
+    }));
   const lives = named(ofType("started", "stopped"));
   const { script, settings, millis } = JSON.parse(simulator.state());
   const steps = [...script.matchAll(/&([\d.]+)s=(\w+):?([^&]*)/g)].map(([, at, action, value]) => ({
@@ -60,7 +63,8 @@ export function trace() {
       named(ofType("alive", "dead", "forgotten")).findLast(
         ({ node, peer, millis: at }) => node === name && peer === member && at >= startOf(name),
       ),
-    forged: (since) => messages.filter(({ content, millis: at }) => content.endpoint?.startsWith("forged") && at >= since),
+    forged: (since) =>
+      messages.filter(({ content, millis: at }) => content.endpoint?.startsWith("forged") && at >= since),
     refusal: ({ message }) => ofType("refused").find((one) => one.message === message)?.reason,
   };
 }
