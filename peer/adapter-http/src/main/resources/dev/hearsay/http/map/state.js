@@ -261,7 +261,8 @@ function forgetOldest(blocks, channel) {
 }
 
 export function nameOf(state, id) {
-  return descriptionOf(state, id)?.name || id.slice(0, 12);
+  const { name, endpoint } = descriptionOf(state, id) ?? {};
+  return name || endpoint || id.slice(0, 12);
 }
 
 /** Returns the ID of the node on the map that has the given name, if there is one. */
