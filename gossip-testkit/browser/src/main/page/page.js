@@ -48,7 +48,7 @@ const reader = new Reader(network, redraw);
 const actions = new Actions(session, (action, value) => act(() => session.act(action, value)), redraw);
 const rules = new Rules((name, value) => act(() => session.change(name, value)));
 const presentation = new Presentation(session, change);
-const sharing = new Sharing(session, () => change(() => session.seek(network.end)), updateAddress);
+const sharing = new Sharing(session, change, updateAddress);
 
 /** The state, and the nodes that the user has selected in it: {state, observer, focused, hovered}. */
 const selection = {};

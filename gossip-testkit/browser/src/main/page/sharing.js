@@ -15,23 +15,26 @@ const $ = (id) => document.getElementById(id);
 /** Lets the user share a run as a link or as a command. */
 export class Sharing {
   #session;
-  #stop;
+  #change;
   /** Whether the user has asked for the command, which needs the trace of a run that is still being prepared. */
   #owesCommand = false;
 
   /**
-   * @param stop pauses playback at the end of the run, so that the run has a fixed duration
+   * @param change applies a function that changes the session, and shows the effect
    * @param updateAddress brings the URL up to date
    */
-  constructor(session, stop, updateAddress) {
+  constructor(session, change, updateAddress) {
     this.#session = session;
-    this.#stop = stop;
+    this.#change = change;
     $("copy-link").onclick = () => {
       updateAddress();
       copy($("copy-link"), "The link", linkToRun(), "Anyone who opens it sees the same run.");
     };
     $("copy-command").onclick = () => {
       this.#owesCommand = true;
+      if (session.network.planned > 0) {
+        change(() => session.player.skip());
+      }
       this.update();
     };
     $("close-copy").onclick = close;
@@ -46,12 +49,16 @@ export class Sharing {
     close();
   }
 
-  /** Copies the command if the user has asked for it and the run has all of the user's actions. */
+  /**
+   * Copies the command if the user has asked for it and the run has all of its steps. Playback pauses at the end of the
+   * run, so that the run has a fixed duration.
+   */
   update() {
-    if (this.#owesCommand && !this.#session.player.isHurrying) {
+    const { network, player } = this.#session;
+    if (this.#owesCommand && !player.isHurrying && network.planned === 0) {
       this.#owesCommand = false;
-      this.#stop();
-      this.#copyCommand(this.#session.network);
+      this.#change(() => this.#session.seek(network.end));
+      this.#copyCommand(network);
     }
   }
 

@@ -84,6 +84,16 @@ class ExperimentsTest {
   }
 
   @Test
+  void commandHasTheStepsOfALinkThatAreStillToCome() {
+    open(SMALL + "&3s=publish:org1-peer0&40s=stop:org1-peer1");
+
+    page.evaluate("set('speed', '0.01'); $('copy-command').click()");
+
+    page.awaitText("copied", "trace");
+    assertThat(String.valueOf(page.evaluate("$('copied-text').value"))).contains("40s=stop");
+  }
+
+  @Test
   void isolatedNodeDoesNotSpeakForEveryPeer() {
     finish(SMALL + "&3s=cut:org1-peer3&9s=pause:org1-peer1");
 
