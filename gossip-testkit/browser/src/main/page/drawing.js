@@ -187,8 +187,12 @@ function countdown(network) {
   return millis === 0 ? "Trying to reconnect" : `Next attempt to reconnect within ${Math.ceil(millis / 1000)} s`;
 }
 
-/** Returns the state without the nodes that were removed when the network shrank. */
+/**
+ * Returns the state without the nodes that were removed when the network shrank. The panels read it later, so it keeps
+ * the views that belong to these nodes, even if a node starts or stops in the meantime.
+ */
 function present(network) {
   const { state } = network;
-  return { ...state, nodes: new Map([...state.nodes].filter(([, node]) => network.includes(node))) };
+  const nodes = new Map([...state.nodes].filter(([, node]) => network.includes(node)));
+  return { ...state, nodes, views: new Map(state.views) };
 }
