@@ -59,7 +59,15 @@ final class EveryPortMattersTest extends FaultyNodeFixture {
 
   /** The methods that take a configuration, or whose answer is about the node itself. */
   private static final List<String> NOT_ABOUT_A_PEER =
-      List.of("self", "sign", "accept", "forget", "verifyPast", "verifyPresent", "ledgerCrypto");
+      List.of(
+          "self",
+          "sign",
+          "accept",
+          "forget",
+          "verifyPast",
+          "verifyPresent",
+          "ledgerCrypto",
+          "certificateDates");
 
   private final Map<String, Object> answers = new ConcurrentHashMap<>(ANSWERS);
 

@@ -36,6 +36,7 @@ import dev.hearsay.testkit.memory.MemoryOrderers;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
                 Comm.class,
                 TlsTrust.class)
             .flatMap(port -> Stream.of(port.getMethods()))
+            .filter(method -> !Modifier.isStatic(method.getModifiers()))
             .map(Method::getName)
             .filter(name -> TABLE.stream().noneMatch(row -> row.methods().getLast().equals(name)));
 
