@@ -5,9 +5,9 @@ package dev.hearsay.net.http;
 import com.sun.net.httpserver.HttpExchange;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
-import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -138,12 +138,16 @@ final class HttpExchangeExecutor implements Executor {
     current.exchange = exchange;
   }
 
-  /** A request body that reveals when the handler is waiting for the client. */
-  private static final class Body extends FilterInputStream {
+  /**
+   * A request body that reveals when the handler is waiting for the client. It also skips by
+   * reading, because on Java 21, the server's own stream would skip past the end of the body.
+   */
+  private static final class Body extends InputStream {
+    private final InputStream in;
     private final Running reader;
 
     Body(HttpExchange exchange, Running reader) {
-      super(exchange.getRequestBody());
+      this.in = exchange.getRequestBody();
       this.reader = reader;
     }
 
@@ -161,6 +165,11 @@ final class HttpExchangeExecutor implements Executor {
       } finally {
         reader.isReadingBody = false;
       }
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
     }
   }
 
