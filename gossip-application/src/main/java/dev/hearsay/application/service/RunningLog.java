@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ChannelLog}. The log's thread stores the blocks that arrive, and starts a second
- * thread whenever there are blocks for the consumer. A consumer that is slow or fails therefore
- * does not keep the log from storing and serving blocks.
+ * Runs a {@link ChannelLog}. The log's thread stores the blocks that arrive. A second thread runs
+ * whenever there are blocks for the consumer. A consumer that is slow or fails therefore does not
+ * prevent the log from storing and serving blocks.
  */
 final class RunningLog implements ChannelLog {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -90,18 +90,16 @@ final class RunningLog implements ChannelLog {
       while (!isStopping) {
         work.drainPermits();
         boolean isBusy = storing.attempt(this::store);
-        if (consumed.isDone() && consuming.isDue() && reader.hasNext()) {
-          startConsumer();
-        }
+        consumeIfDue();
         obstacles.check();
         if (!isBusy) {
           awaitWork();
         }
       }
     } finally {
-      isStopping = true;
+      CompletableFuture<Void> lastConsumer = stopConsumers();
       news.close();
-      var ignored = consumed.whenComplete((done, failure) -> finish());
+      var ignored = lastConsumer.whenComplete((done, failure) -> finish());
     }
   }
 
@@ -110,19 +108,37 @@ final class RunningLog implements ChannelLog {
     return false;
   }
 
-  private void startConsumer() {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    node.consumers.execute(() -> {
-      consumerThread = Thread.currentThread();
-      try {
-        while (!isStopping && consuming.attempt(reader::passNext)) {}
-      } finally {
-        consumerThread = null;
-        ended.complete(null);
+  private void consumeIfDue() {
+    if (consumed.isDone() && consuming.isDue() && reader.hasNext()) {
+      startConsumer();
+    }
+  }
+
+  private synchronized void startConsumer() {
+    if (!isStopping && consumed.isDone()) {
+      CompletableFuture<Void> ended = new CompletableFuture<>();
+      node.consumers.execute(() -> consume(ended));
+      consumed = ended;
+    }
+  }
+
+  /** Prevents further consumer threads, and returns the end of the last one. */
+  private synchronized CompletableFuture<Void> stopConsumers() {
+    isStopping = true;
+    return consumed;
+  }
+
+  private void consume(CompletableFuture<Void> ended) {
+    consumerThread = Thread.currentThread();
+    try {
+      while (!isStopping && consuming.attempt(reader::passNext)) {}
+    } finally {
+      consumerThread = null;
+      ended.complete(null);
+      if (!isStopping && (writer.hasLaterBlocks() || reader.hasNext())) {
         wake();
       }
-    });
-    consumed = ended;
+    }
   }
 
   private void awaitWork() {
@@ -189,9 +205,11 @@ final class RunningLog implements ChannelLog {
     CompletionStage<Void> pushed;
     try {
       pushed = writer.publish(number, block);
-    } finally {
-      wake();
+    } catch (RuntimeException | Error failure) {
+      wake(); // The log's thread retries a failed write.
+      throw failure;
     }
+    consumeIfDue();
     Await.uninterruptibly(pushed);
   }
 
