@@ -94,7 +94,10 @@ final class MembershipResponder {
     }
     if (!rateLimiter.tryTake(requester.pkiId(), now)) {
       node.rejections()
-          .add(Rejection.OVERLOADED, requester.pkiId(), "too many membership requests");
+          .add(
+              Rejection.OVERLOADED,
+              requester.pkiId(),
+              "too many membership requests; its pullInterval may be too short");
       return;
     }
     Endpoint endpoint =

@@ -147,7 +147,7 @@ class ExplainedMistakesTest extends SimulatedChannelFixture {
         row(
             "too many membership requests",
             ExplainedMistakesTest::floodWithMembershipRequests,
-            "overloaded (too many membership requests)"));
+            "overloaded (too many membership requests; its pullInterval may be too short)"));
   }
 
   private static Arguments row(String name, Consumer<ExplainedMistakesTest> mistake, String text) {
