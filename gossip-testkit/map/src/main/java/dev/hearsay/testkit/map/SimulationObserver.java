@@ -4,11 +4,12 @@ package dev.hearsay.testkit.map;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.report.RecentRejections;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,11 +18,8 @@ import java.util.function.Consumer;
 public final class SimulationObserver implements SimulationListener {
   private final Simulation simulation;
   private final Consumer<Observation> observations;
-  private final Map<Cause, Long> counts = new HashMap<>();
+  private final Map<String, RecentRejections> rejectionsByNode = new HashMap<>();
   private long last;
-
-  /** What the rejections of one group have in common. */
-  private record Cause(String node, Rejection reason, String source) {}
 
   /** Creates an observer. The caller must add it to the simulation's listeners. */
   public SimulationObserver(Simulation simulation, Consumer<Observation> observations) {
@@ -31,7 +29,7 @@ public final class SimulationObserver implements SimulationListener {
 
   @Override
   public void started(SimulatedNode node) {
-    counts.keySet().removeIf(cause -> cause.node().equals(node.name()));
+    rejectionsByNode.remove(node.name());
     add(
         node.pkiId(),
         new Observation.Started(node.name(), node.org(), node.self().internalEndpoint()));
@@ -53,8 +51,10 @@ public final class SimulationObserver implements SimulationListener {
       case GossipEvent.LedgerHeight ignored -> add(node, event);
       case GossipEvent.BlockDelivered ignored -> add(node, event);
       case GossipEvent.Rejected rejected -> {
-        Cause cause = new Cause(node.name(), rejected.reason(), rejected.source());
-        var group = new Observation.Rejections(rejected, counts.merge(cause, 1L, Long::sum));
+        Observation.Rejections group =
+            rejectionsByNode
+                .computeIfAbsent(node.name(), name -> new RecentRejections())
+                .add(rejected, Instant.EPOCH.plus(simulation.elapsed()));
         if (group.isNews()) {
           add(node.pkiId(), group);
         }

@@ -3,8 +3,10 @@ package dev.hearsay.cli.inspect;
 
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -91,15 +93,11 @@ final class NodeWatcher implements AutoCloseable {
 
   /** Returns the descriptions that the node last reported, without its outdated view. */
   private Map<String, Object> silence() {
-    Map<String, Object> last = network;
-    Map<String, Object> silent =
-        last.get("views") instanceof List<?> views
-                && !views.isEmpty()
-                && views.getFirst() instanceof Map<?, ?> view
-                && view.get("node") instanceof String id
-            ? Map.of("address", address, "node", id)
-            : Map.of("address", address);
-    return Map.of("nodes", last.getOrDefault("nodes", List.of()), "silent", List.of(silent));
+    JsonObject last = new JsonObject(network);
+    Map<String, Object> silent = new LinkedHashMap<>(Map.of("address", address));
+    last.objects("views").stream().limit(1).forEach(view -> silent.put("node", view.text("node")));
+    return Map.of(
+        "nodes", last.fields().getOrDefault("nodes", List.of()), "silent", List.of(silent));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -81,9 +82,10 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
   /**
    * The node has reported a rejection.
    *
+   * @param time the time of the last rejection
    * @param count the number of its rejections with the same reason and source so far
    */
-  public record Rejections(GossipEvent.Rejected last, long count) implements Subject {
+  public record Rejections(GossipEvent.Rejected last, Instant time, long count) implements Subject {
 
     /** Returns whether to show this rejection. A routine one is shown only the first time. */
     public boolean isNews() {

@@ -151,11 +151,10 @@ public record NetworkReport(
   private static List<Map<String, Object>> rejections(NodeObserver observer) {
     Set<Rejection> listed = EnumSet.noneOf(Rejection.class);
     List<Map<String, Object>> rejections = new ArrayList<>();
-    for (RecentRejections.Repeated group : observer.rejections()) {
+    for (Observation.Rejections group : observer.rejections()) {
       Rejection reason = group.last().reason();
       if (!reason.isRoutine() || listed.add(reason)) {
-        rejections.add(
-            ObservationJson.fieldsOf(new Observation.Rejections(group.last(), group.count())));
+        rejections.add(ObservationJson.fieldsOf(group));
       }
     }
     return rejections;

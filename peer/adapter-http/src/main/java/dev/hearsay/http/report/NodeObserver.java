@@ -96,7 +96,7 @@ public final class NodeObserver implements InlineListener {
       case GossipEvent.MessageReceived received ->
           count(received.peer(), Traffic::received, received.bytes());
       case GossipEvent.Rejected rejected -> {
-        var group = new Observation.Rejections(rejected, rejections.add(rejected, clock.instant()));
+        Observation.Rejections group = rejections.add(rejected, clock.instant());
         if (group.isNews()) {
           feed.add(node, group);
         }
@@ -245,7 +245,7 @@ public final class NodeObserver implements InlineListener {
   }
 
   /** Returns the recent rejections, newest first. */
-  List<RecentRejections.Repeated> rejections() {
+  List<Observation.Rejections> rejections() {
     return rejections.all();
   }
 }

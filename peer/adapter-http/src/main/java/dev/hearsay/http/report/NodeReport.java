@@ -18,6 +18,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.EnumText;
+import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.report.MemberHistory.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -293,7 +294,7 @@ public final class NodeReport {
     return Map.of("rejections", observer.rejections().stream().map(this::rejection).toList());
   }
 
-  private Map<String, Object> rejection(RecentRejections.Repeated entry) {
+  private Map<String, Object> rejection(Observation.Rejections entry) {
     GossipEvent.Rejected last = entry.last();
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("time", entry.time().toString());
