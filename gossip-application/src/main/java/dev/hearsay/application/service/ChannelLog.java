@@ -44,7 +44,7 @@ public interface ChannelLog extends AutoCloseable {
    */
   void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;
 
-  /** Returns the number after that of the last durable block. The first block is number 1. */
+  /** Returns the last durable block's number plus one. The first block is number 1. */
   long height();
 
   /**

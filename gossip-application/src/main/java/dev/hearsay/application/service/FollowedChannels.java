@@ -64,7 +64,7 @@ final class FollowedChannels {
     return log;
   }
 
-  /** Keeps all logs from calling their consumers again, because the node is closing. */
+  /** Prevents all logs from calling their consumers again, because the node is closing. */
   void stopAll() {
     isStopped = true;
     logs.values().forEach(RunningLog::stop);

@@ -40,7 +40,7 @@ final class LogWriter {
   /** The blocks that have left the buffer, and are kept until the store has them durably. */
   private final Deque<Item> notDurable = new ArrayDeque<>();
 
-  /** The number after that of the last block that has left the buffer, and that block's hash. */
+  /** The number of the next block to leave the buffer, and the hash of the block before it. */
   private long next;
 
   private Bytes lastHash;

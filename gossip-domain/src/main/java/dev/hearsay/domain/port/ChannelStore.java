@@ -16,7 +16,7 @@ import dev.hearsay.domain.id.Bytes;
  */
 public interface ChannelStore extends BlockReader {
 
-  /** Returns the number after that of the last block, or 1 if the store is empty. */
+  /** Returns the last block's number plus one, or 1 if the store is empty. */
   long height();
 
   /**

@@ -11,8 +11,6 @@ import java.util.Optional;
  * A base class for wrappers that forwards every call to another transport. A subclass overrides
  * only the methods that it changes, and stays correct when a later release adds a method.
  *
- * <p>*
- *
  * <p>{@link TlsTrust} is a port of its own, so keep passing the delegate for that port.
  */
 public abstract class ForwardingComm implements Comm {

@@ -61,8 +61,8 @@ public enum FileAccess {
   }
 
   /**
-   * Removes the permissions of everybody else from a file or directory, if that is possible. Adds
-   * no permission.
+   * Removes the permissions that this level does not allow from a file or directory, if that is
+   * possible. Adds no permission.
    */
   public void restrict(Path path) {
     try {

@@ -225,7 +225,7 @@ public final class StallDetector implements InlineListener {
           : Optional.empty();
     }
 
-    /** Returns a condition that keeps blocks from arriving, but often clears by itself. */
+    /** Returns a condition that prevents blocks from arriving, but is often temporary. */
     private Optional<Stall> obstacle(Heights heights, NodeView node, Now now) {
       if (channel.isSetToFetch()) {
         return obstacleOfFetcher(heights, now);
