@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the contract with the algorithms other than P-256. */
-@Tag("slow")
+@Tag("nightly")
 final class OtherAlgorithmsContractTest {
 
   private static final Provider BOUNCY_CASTLE = new BouncyCastleProvider();

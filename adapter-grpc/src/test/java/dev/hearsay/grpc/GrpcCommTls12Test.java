@@ -5,7 +5,7 @@ import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import org.junit.jupiter.api.Tag;
 
 /** The contract over TLS 1.2. */
-@Tag("slow")
+@Tag("nightly")
 class GrpcCommTls12Test extends GrpcCommTest {
 
   @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes connect whatever the keys of their certificates are, and verify each other's. */
-@Tag("slow")
+@Tag("nightly")
 class TlsKeyTypesTest {
 
   @TempDir Path folder;

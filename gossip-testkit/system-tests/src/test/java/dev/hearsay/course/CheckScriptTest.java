@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code dist/course/check}, as students and instructors use it. */
-@Tag("slow")
+@Tag("nightly")
 class CheckScriptTest {
   private static final String SOURCES = "src/main/java/course/";
   private static final String CSV = "marks.csv";
@@ -251,7 +251,6 @@ class CheckScriptTest {
   }
 
   @Test
-  @Tag("nightly")
   void starterCodeGetsNoMarksAndTheSolutionsGetAll() throws IOException {
     CourseProject starter = CourseProject.unsolved(directory);
     String solutions = CourseProject.solved(directory).directory().toString();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page with a keyboard, a screen reader, a small window, and a projector. */
 @WithChromium
-@Tag("slow")
+@Tag("nightly")
 class LectureHallTest {
   private static final URI FILE = Path.of("target", "hearsay.html").toUri();
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commands and the doctor. The doctor dials with the node's own adapters, so its verdict also tests
  * them. Each test runs in a new JVM, which has its own hosts file.
  */
-@Tag("slow")
+@Tag("nightly")
 class AddressFormsTest {
   /**
    * One way to write a host.

@@ -85,6 +85,7 @@ final class ClosingTest {
         .flatMap(ClosingTest::pairs);
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("pairsWithoutATimeout")
   void nodeIsClosed(Pair pair) {

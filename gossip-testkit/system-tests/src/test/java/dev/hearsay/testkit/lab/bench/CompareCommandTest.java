@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
-@Tag("slow")
+@Tag("nightly")
 @EnabledOnOs(
     value = {OS.LINUX, OS.MAC},
     disabledReason = "needs Unix processes")
@@ -63,7 +63,6 @@ class CompareCommandTest {
   }
 
   @Test
-  @Tag("nightly")
   void comparesTransports() throws IOException {
     var benchmarks = benchmarks(compare.run("--transport", "memory,tcp", "--json", "-"));
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(900)
-@Tag("slow")
+@Tag("nightly")
 class DemoRunTest {
   private static final String LEADER = "peer0.org1";
   private static final String NODE = "peer1.org1";

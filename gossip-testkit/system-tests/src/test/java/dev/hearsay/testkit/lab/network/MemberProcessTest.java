@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @Timeout(300)
-@Tag("slow")
+@Tag("nightly")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
 class MemberProcessTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -55,7 +55,6 @@ class MemberProcessTest {
   }
 
   @Test
-  @Tag("nightly")
   void endsWithAProgramThatIsKilled() {
     String bench = "bench dissemination --nodes=1 --blocks=1000000 --warmup=0 --stopped-member";
     try (ChildProcess program =

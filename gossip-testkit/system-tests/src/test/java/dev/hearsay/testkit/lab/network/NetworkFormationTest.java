@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Membership of production nodes over each transport. */
-@Tag("slow")
+@Tag("nightly")
 class NetworkFormationTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
