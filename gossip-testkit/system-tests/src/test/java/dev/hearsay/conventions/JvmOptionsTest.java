@@ -12,9 +12,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The decision about options of the JVM says of each that it is safe, and why. */
+/** The reference explains every JVM option that Hearsay passes or recommends. */
 class JvmOptionsTest {
-  private static final String DECISION = "docs/adr/0048-options-of-the-jvm.md";
+  private static final String PAGE = "docs/reference/jvm-options.md";
 
   private static final List<String> FILES =
       List.of(
@@ -40,7 +40,7 @@ class JvmOptionsTest {
 
     Set<String> explained = new TreeSet<>();
     FIRST_CELL
-        .matcher(Repository.read(DECISION))
+        .matcher(Repository.read(PAGE))
         .results()
         .forEach(cell -> explained.addAll(options(cell.group(1))));
 

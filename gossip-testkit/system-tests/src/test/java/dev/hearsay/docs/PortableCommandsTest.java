@@ -25,7 +25,6 @@ class PortableCommandsTest {
           "docs/howto/kubernetes.md",
           "docs/howto/manage-channels.md",
           "docs/howto/run-a-node.md",
-          "docs/howto/transports.md",
           "docs/reference/configuration.md");
 
   /** The only section of {@code docs/testing.md} whose commands need a Linux shell. */

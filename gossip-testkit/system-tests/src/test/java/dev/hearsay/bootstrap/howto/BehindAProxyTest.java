@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs WebSocket nodes behind a TLS-terminating nginx, with the configuration in {@code
- * docs/howto/transports.md}. The nodes advertise only the proxy's ports.
+ * docs/reference/configuration.md}. The nodes advertise only the proxy's ports.
  */
 @Timeout(300)
 @Tag("slow")
@@ -84,7 +84,8 @@ class BehindAProxyTest {
   }
 
   private ChildProcess startNginx(Path tls) throws IOException {
-    String documented = String.join("\n", HowToPage.of("transports.md").fences("nginx").getFirst());
+    HowToPage page = HowToPage.of("../reference/configuration.md");
+    String documented = String.join("\n", page.fences("nginx").getFirst());
     StringBuilder servers = new StringBuilder();
     for (int i = 0; i < NODES; i++) {
       servers.append(
