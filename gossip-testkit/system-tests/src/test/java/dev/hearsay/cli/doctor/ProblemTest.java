@@ -14,7 +14,7 @@ class ProblemTest {
 
   @Test
   void theManualNamesAllMistakes() {
-    String page = HowToPage.of("diagnose.md").text();
+    String page = HowToPage.of("troubleshooting.md").text();
     String table = page.substring(page.indexOf("| Category | Findings |")).split("\n\n", 2)[0];
 
     assertThat(NAME.matcher(table).results().map(name -> name.group(1)))
@@ -29,6 +29,6 @@ class ProblemTest {
     assertThat(Problem.BLOCKS_REJECTED.remedy())
         .containsSubsequence("backup", "stop all nodes and Fabric peers", "block log", section);
     assertThat(Problem.ORDERERS_REFUSE.remedy()).contains(section);
-    assertThat(HowToPage.of("operate.md").text()).contains("\n### " + section + "\n");
+    assertThat(HowToPage.of("troubleshooting.md").text()).contains("\n### " + section + "\n");
   }
 }
