@@ -25,13 +25,7 @@ class QuickStartsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "swap-an-adapter",
-        "embed",
-        "use-the-service",
-        "test-with-containers",
-        "get-the-artifacts"
-      })
+      strings = {"swap-an-adapter", "embed", "use-the-service", "test-with-containers", "install"})
   void commandsAndDependenciesHaveNoPlaceholders(String name) {
     MarkdownPage page = new MarkdownPage(read(name));
 

@@ -18,7 +18,7 @@ class HowToPageTest {
     "../tour.md, java",
     "../tutorial.md, java",
     "embed.md, java",
-    "get-the-artifacts.md, xml",
+    "install.md, xml",
     "membership.md, java",
     "package.md, java",
     "spread-blocks.md, java xml",
