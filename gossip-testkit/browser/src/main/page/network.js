@@ -50,6 +50,8 @@ export class Network {
   #startTimes;
   /** The "dead" events, oldest first. */
   #deaths;
+  /** Node ID -> the numbers of the blocks that have arrived at the node. */
+  #arrived;
   #ids = new Map();
 
   /** @param kinds the message kinds to show, as a shared set that the caller may modify */
@@ -68,6 +70,7 @@ export class Network {
       this.#changeTimes = new Set();
       this.#startTimes = new Map();
       this.#deaths = [];
+      this.#arrived = new Map();
       this.#update();
     }
     return problem;
@@ -164,7 +167,7 @@ export class Network {
   /** Records the events up to the given time, and returns the names of the nodes that have started. */
   #record(millis) {
     this.end = millis;
-    const events = JSON.parse(nodes.events());
+    const events = JSON.parse(nodes.events()).flatMap((event) => [...this.#blocksRevealedBy(event), event]);
     this.#timeline.append(events.filter((event) => this.#take(event)));
     for (const time of this.#changeTimes) {
       if (time >= this.begin) {
@@ -176,6 +179,24 @@ export class Network {
       this.#deaths.shift();
     }
     return events.filter(({ type }) => type === "started").map(({ name }) => name);
+  }
+
+  /**
+   * A paused publisher has a block in its ledger before its node gets the block. If the node is stopped meanwhile, only
+   * its height after the restart shows the block. Returns the events that say that such blocks are published now.
+   */
+  #blocksRevealedBy({ type, node, millis, channel, block, height }) {
+    if (type !== "block" && type !== "height") {
+      return [];
+    }
+    const arrived = this.#arrived.get(node) ?? this.#arrived.set(node, new Set()).get(node);
+    if (type === "block") {
+      arrived.add(block);
+      return [];
+    }
+    const revealed = Array.from({ length: height - 1 }, (_, i) => i + 1).filter((number) => !arrived.has(number));
+    revealed.forEach((number) => arrived.add(number));
+    return revealed.map((number) => ({ type: "block", node, millis, channel, block: number, route: "published" }));
   }
 
   /** Records what the state does not keep of an event. Returns whether the event also belongs in the state. */

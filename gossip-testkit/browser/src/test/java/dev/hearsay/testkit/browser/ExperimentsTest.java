@@ -53,6 +53,15 @@ class ExperimentsTest {
   }
 
   @Test
+  void blockOfAPublisherThatStopsWhilePausedSpreadsAfterItsRestart() {
+    open("#3s=pause:org1-peer0&3.1s=publish:org1-peer0&3.6s=stop:org1-peer0&4.2s=start:org1-peer0");
+
+    page.awaitText("result", "Reached 8 of 8 nodes in ");
+
+    assertThat(page.text("result")).doesNotContain("NaN");
+  }
+
+  @Test
   void blockForAPausedNodeWaitsAndTheCaptionSaysSo() {
     open(SMALL + "&3s=pause:org1-peer0&3.1s=publish:org1-peer0");
 
