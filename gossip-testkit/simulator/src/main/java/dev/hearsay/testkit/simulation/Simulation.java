@@ -27,6 +27,7 @@ import dev.hearsay.testkit.memory.WireListener;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,11 @@ public final class Simulation {
    */
   public void addAdversary(String name, ValidatedIdentity identity) {
     adversaries.put(name, identity);
+  }
+
+  /** Returns the identities of the adversaries that have joined so far, keyed by name. */
+  public Map<String, ValidatedIdentity> adversaries() {
+    return Collections.unmodifiableMap(adversaries);
   }
 
   /** Returns whether a PKI-ID belongs to an adversary. */

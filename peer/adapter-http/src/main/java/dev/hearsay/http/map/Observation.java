@@ -93,6 +93,9 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
     }
   }
 
+  /** Names a member that is not observed, because it is a simulation's adversary. */
+  public record Adversary(PkiId peer, String name, OrgId org) implements Subject {}
+
   /** An event received from another process, represented by the fields of its JSON object. */
   public record Forwarded(Map<String, Object> fields) implements Subject {}
 

@@ -3,6 +3,7 @@
 package dev.hearsay.http.map;
 
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.EnumText;
 import java.util.LinkedHashMap;
@@ -87,6 +88,7 @@ public final class ObservationJson {
         json.put("type", "rejection");
         json.putAll(fieldsOf(rejections));
       }
+      case Observation.Adversary(var peer, var name, var org) -> addIdentity(peer, name, org, json);
       case Observation.Forwarded(var fields) -> fields.forEach(json::putIfAbsent);
       case Observation.Reported(GossipEvent event) -> addEvent(event, json);
     }
@@ -104,14 +106,17 @@ public final class ObservationJson {
     return json;
   }
 
+  private static void addIdentity(PkiId peer, String name, OrgId org, Map<String, Object> json) {
+    json.put("type", "identity");
+    json.put("peer", id(peer));
+    json.put("name", name);
+    json.put("organization", org.mspId());
+  }
+
   private void addEvent(GossipEvent event, Map<String, Object> json) {
     switch (event) {
-      case GossipEvent.IdentityLearned(var peer, var org) -> {
-        json.put("type", "identity");
-        json.put("peer", id(peer));
-        json.put("name", names.apply(peer));
-        json.put("organization", org.mspId());
-      }
+      case GossipEvent.IdentityLearned(var peer, var org) ->
+          addIdentity(peer, names.apply(peer), org, json);
       case GossipEvent.MemberAlive(var peer, var endpoint, var cause) -> {
         json.put("type", "alive");
         json.put("peer", id(peer));

@@ -58,9 +58,21 @@ final class RunTimeline {
     return observations;
   }
 
-  /** Returns the observations merged with the run's faults, in chronological order. */
+  /**
+   * Returns the observations merged with the run's faults and adversaries, in chronological order.
+   */
   List<Observation> withFaults(ScenarioReport report) {
     List<Observation> all = new ArrayList<>(observations);
+    // Without its own name, an adversary would be shown under the endpoint that it has claimed.
+    simulation
+        .adversaries()
+        .forEach((name, identity) ->
+            all.add(
+                new Observation(
+                    0,
+                    0,
+                    PkiId.NONE,
+                    new Observation.Adversary(identity.pkiId(), name, identity.org()))));
     Duration begin = report.members().formed();
     for (Fault fault : report.schedule().faults()) {
       all.add(

@@ -5,9 +5,11 @@ package dev.hearsay.testkit.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.Observation.Heartbeat;
 import dev.hearsay.testkit.scenario.Scenario;
+import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.wire.ProtobufCodec;
@@ -56,6 +58,21 @@ class RunTimelineTest {
 
     assertThat(number).as("heartbeats in 20 seconds").isBetween(4L, 6L);
     assertThat(reached).hasSizeGreaterThan(4);
+  }
+
+  @Test
+  void adversariesHaveTheirOwnNames() {
+    Scenario attacked =
+        new Scenario(
+            ScenarioSettings.of(1, 4).withDuration(Duration.ofSeconds(5)), new ProtobufCodec());
+    RunTimeline timeline = new RunTimeline(attacked.simulation());
+    ScenarioReport report = attacked.run();
+    ValidatedIdentity identity = attacked.simulation().nodes().getFirst().identity();
+    attacked.simulation().addAdversary("adversary1", identity);
+
+    assertThat(timeline.withFaults(report))
+        .map(Observation::subject)
+        .contains(new Observation.Adversary(identity.pkiId(), "adversary1", identity.org()));
   }
 
   @Test
