@@ -2,7 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.SilentConnections;
+import dev.hearsay.domain.peer.delivery.SilentConnections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;

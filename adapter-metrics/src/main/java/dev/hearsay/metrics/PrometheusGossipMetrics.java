@@ -5,7 +5,7 @@ package dev.hearsay.metrics;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;

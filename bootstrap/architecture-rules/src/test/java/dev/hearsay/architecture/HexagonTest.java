@@ -305,9 +305,9 @@ final class HexagonTest {
           .resideInAPackage(DOMAIN)
           // Exception: both transient stores share this layout, and the domain is the only module
           // that both may depend on.
-          .and(not(named("domain.privatedata.(Table|TransientTables|TransientData)")))
+          .and(not(named("domain.peer.privatedata.(Table|TransientTables|TransientData)")))
           .should()
-          .dependOnClassesThat(named("domain.privatedata.Table"));
+          .dependOnClassesThat(named("domain.peer.privatedata.Table"));
 
   @ArchTest
   static final ArchRule NODE_LOOP_IS_DETERMINISTIC =

@@ -6,7 +6,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;

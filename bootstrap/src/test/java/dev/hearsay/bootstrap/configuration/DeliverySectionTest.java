@@ -9,7 +9,7 @@ import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap;
 
 import dev.hearsay.bootstrap.compatibility.Promises;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;

@@ -2,8 +2,8 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliverySettings;
-import dev.hearsay.domain.delivery.SilentConnections;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.SilentConnections;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;

@@ -7,7 +7,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;

@@ -3,7 +3,7 @@ package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;

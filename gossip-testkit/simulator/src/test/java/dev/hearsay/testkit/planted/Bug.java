@@ -209,14 +209,14 @@ enum Bug {
 
   /** Updates need no signatures of administrators. */
   ADMINISTRATORS_NOT_CHECKED(
-      "domain.configupdate.ConfigReplay",
+      "domain.peer.configupdate.ConfigReplay",
       "isFulfilled",
       toAnswer(true),
       CommitInvariants.PROVEN_CONFIGURATION),
 
   /** Anybody may create a configuration transaction. */
   CREATOR_NOT_CHECKED(
-      "domain.configupdate.ConfigUpdateValidator",
+      "domain.peer.configupdate.ConfigUpdateValidator",
       "validate",
       withCall("count", code -> code.push(1)),
       CommitInvariants.PROVEN_CONFIGURATION),
@@ -276,10 +276,10 @@ enum Bug {
       CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
-      "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING),
+      "domain.peer.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING),
 
   /** Followers wait for an election, however long the leader's blocks fail to arrive. */
-  NO_STANDBY("domain.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 11);
+  NO_STANDBY("domain.peer.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 11);
 
   private static final int SEEDS = 5;
 
@@ -367,9 +367,9 @@ enum Bug {
             "application.delivery.",
             "application.history.",
             "application.ledger.",
-            "domain.configupdate.",
-            "domain.delivery.",
-            "domain.election.")
+            "domain.peer.configupdate.",
+            "domain.peer.delivery.",
+            "domain.peer.election.")
         .anyMatch(owner::startsWith);
   }
 

@@ -13,7 +13,7 @@ import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.service.RunningNode;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;

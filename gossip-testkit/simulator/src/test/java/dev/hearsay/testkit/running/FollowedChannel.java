@@ -18,7 +18,7 @@ import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;

@@ -11,7 +11,7 @@ import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.testkit.commit.SimulatedGossip;
 import dev.hearsay.testkit.commit.SimulatedLoop;

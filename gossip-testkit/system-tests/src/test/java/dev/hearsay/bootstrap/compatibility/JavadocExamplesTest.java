@@ -24,7 +24,7 @@ import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

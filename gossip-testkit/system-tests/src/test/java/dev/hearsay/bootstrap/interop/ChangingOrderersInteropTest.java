@@ -27,7 +27,7 @@ import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.OrdererClient;

@@ -12,7 +12,7 @@ import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.node.PromQuery.Selector;
 import dev.hearsay.cli.node.NodeOptions;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;

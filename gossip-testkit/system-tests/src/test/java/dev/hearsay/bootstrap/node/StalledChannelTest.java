@@ -15,7 +15,7 @@ import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.domain.delivery.Stall.Cause;
+import dev.hearsay.domain.peer.delivery.Stall.Cause;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

@@ -46,7 +46,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.connection.PeerAddress;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

@@ -32,7 +32,7 @@ import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningFunction;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;

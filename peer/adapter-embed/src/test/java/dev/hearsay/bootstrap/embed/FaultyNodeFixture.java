@@ -23,7 +23,7 @@ import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.event.GossipEvent;

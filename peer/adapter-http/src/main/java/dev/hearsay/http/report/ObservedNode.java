@@ -4,7 +4,7 @@ package dev.hearsay.http.report;
 
 import dev.hearsay.application.operate.ChannelStatus;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -20,7 +20,7 @@ import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.AdapterException;

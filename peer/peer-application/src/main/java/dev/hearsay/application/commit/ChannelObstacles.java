@@ -2,7 +2,7 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.eventloop.EventLoop;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import java.time.Duration;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.peer.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

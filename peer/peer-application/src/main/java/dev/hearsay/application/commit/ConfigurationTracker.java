@@ -3,7 +3,7 @@ package dev.hearsay.application.commit;
 
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.peer.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;

@@ -4,7 +4,7 @@ package dev.hearsay.application.delivery;
 
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;

@@ -3,7 +3,7 @@ package dev.hearsay.application.delivery;
 
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;

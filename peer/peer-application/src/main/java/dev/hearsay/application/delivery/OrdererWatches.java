@@ -3,10 +3,10 @@ package dev.hearsay.application.delivery;
 
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.delivery.DeliveryPorts;
-import dev.hearsay.domain.delivery.DeliveryTimer;
-import dev.hearsay.domain.delivery.OrdererSelector;
-import dev.hearsay.domain.delivery.OrdererWatch;
+import dev.hearsay.domain.peer.delivery.DeliveryPorts;
+import dev.hearsay.domain.peer.delivery.DeliveryTimer;
+import dev.hearsay.domain.peer.delivery.OrdererSelector;
+import dev.hearsay.domain.peer.delivery.OrdererWatch;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

@@ -6,7 +6,7 @@
  * <p>Start with {@link dev.hearsay.application.delivery.ChannelDelivery}, which {@code
  * ChannelLifecycle} starts for each channel that a node leads. With leader election, {@link
  * dev.hearsay.application.delivery.ChannelCandidate} runs the state machines of {@code
- * domain.election}, which decide when to fetch.
+ * domain.peer.election}, which decide when to fetch.
  */
 @NullMarked
 package dev.hearsay.application.delivery;

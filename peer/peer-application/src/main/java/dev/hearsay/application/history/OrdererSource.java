@@ -5,7 +5,7 @@ import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.peer.delivery.OrdererSelector;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.Payload;

@@ -5,7 +5,7 @@ package dev.hearsay.application.operate;
 import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.peer.WorkMeter.Reading;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;

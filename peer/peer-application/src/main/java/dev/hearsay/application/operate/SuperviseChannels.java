@@ -9,7 +9,7 @@ import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.ReadinessMonitor;
 import dev.hearsay.application.startup.StallDetector;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
 import java.util.List;

@@ -17,7 +17,7 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.OrdererClient;
 import java.util.Comparator;

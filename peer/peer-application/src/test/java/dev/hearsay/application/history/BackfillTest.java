@@ -9,7 +9,7 @@ import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;

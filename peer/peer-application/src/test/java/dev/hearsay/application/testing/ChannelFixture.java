@@ -14,7 +14,7 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.history.BatchMemory;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
