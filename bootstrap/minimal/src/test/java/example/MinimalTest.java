@@ -36,7 +36,7 @@ class MinimalTest {
   @ValueSource(
       strings = {
         "dev.hearsay.application.startup.FullNode",
-        "dev.hearsay.application.recording.Recorder",
+        "dev.hearsay.recording.Recorder",
         "dev.hearsay.mvstore.MvTransientStore",
         "dev.hearsay.socket.StreamComm"
       })

@@ -49,7 +49,7 @@ final class HexagonTest {
   private static final String BOOTSTRAP = "*.hearsay.bootstrap..";
 
   /** adapter-recording. Its package is public API, and so keeps its name. */
-  private static final DescribedPredicate<JavaClass> RECORDING = in("application.recording..");
+  private static final DescribedPredicate<JavaClass> RECORDING = in("recording..");
 
   /** The gossip service and the peer's use cases. */
   private static final DescribedPredicate<JavaClass> APPLICATION =

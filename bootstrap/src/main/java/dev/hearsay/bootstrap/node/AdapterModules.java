@@ -10,7 +10,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
-import dev.hearsay.application.recording.Recorder;
+import dev.hearsay.recording.Recorder;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;

@@ -10,7 +10,7 @@ import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.recording.Recorder;
+import dev.hearsay.recording.Recorder;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.LoopPorts;

@@ -4,11 +4,11 @@ package dev.hearsay.testkit.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.recording.NoRecordingException;
-import dev.hearsay.application.recording.Recorder;
-import dev.hearsay.application.recording.Replay;
-import dev.hearsay.application.recording.ReplayReport;
-import dev.hearsay.application.recording.ReplayReport.Ending;
+import dev.hearsay.recording.NoRecordingException;
+import dev.hearsay.recording.Recorder;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
+import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
-import dev.hearsay.application.recording.NoRecordingException;
-import dev.hearsay.application.recording.Recorder;
-import dev.hearsay.application.recording.Replay;
-import dev.hearsay.application.recording.ReplayReport;
+import dev.hearsay.recording.NoRecordingException;
+import dev.hearsay.recording.Recorder;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.wire.ProtobufCodec;

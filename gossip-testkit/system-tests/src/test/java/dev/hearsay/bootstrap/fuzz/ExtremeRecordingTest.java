@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.recording.NoRecordingException;
-import dev.hearsay.application.recording.Replay;
+import dev.hearsay.recording.NoRecordingException;
+import dev.hearsay.recording.Replay;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;

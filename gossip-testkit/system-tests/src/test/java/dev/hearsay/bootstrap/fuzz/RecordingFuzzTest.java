@@ -5,9 +5,9 @@ package dev.hearsay.bootstrap.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.hearsay.application.recording.NoRecordingException;
-import dev.hearsay.application.recording.Replay;
-import dev.hearsay.application.recording.ReplayReport;
+import dev.hearsay.recording.NoRecordingException;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;

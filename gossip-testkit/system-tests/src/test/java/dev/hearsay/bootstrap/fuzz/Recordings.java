@@ -13,7 +13,7 @@ import dev.hearsay.application.node.NodeEnvironment;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.recording.Recorder;
+import dev.hearsay.recording.Recorder;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.discovery.Seed;

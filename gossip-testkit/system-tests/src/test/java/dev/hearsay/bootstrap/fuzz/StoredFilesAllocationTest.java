@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.recording.Replay;
-import dev.hearsay.application.recording.ReplayReport.Ending;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.recording.Replay;
-import dev.hearsay.application.recording.ReplayReport;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.BlockTail;

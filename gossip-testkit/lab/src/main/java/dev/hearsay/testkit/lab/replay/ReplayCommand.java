@@ -3,9 +3,9 @@
 package dev.hearsay.testkit.lab.replay;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.recording.NoRecordingException;
-import dev.hearsay.application.recording.Replay;
-import dev.hearsay.application.recording.ReplayReport;
+import dev.hearsay.recording.NoRecordingException;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.testkit.lab.replay;
 
-import dev.hearsay.application.recording.ReplayReport;
-import dev.hearsay.application.recording.ReplayReport.Ending;
+import dev.hearsay.recording.ReplayReport;
+import dev.hearsay.recording.ReplayReport.Ending;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 /** Thrown when a file is not a recording, or cannot be replayed by this version of Hearsay. */
 public final class NoRecordingException extends RuntimeException {

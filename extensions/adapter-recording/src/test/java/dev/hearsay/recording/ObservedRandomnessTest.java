@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.port.Randomness;

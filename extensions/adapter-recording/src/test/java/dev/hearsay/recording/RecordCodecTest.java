@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.recording.RecordCodec.Adapter;
+import dev.hearsay.recording.RecordCodec.Adapter;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 /** Thrown when a replayed node behaves differently from the recorded one. */
 final class ReplayMismatchException extends RuntimeException {

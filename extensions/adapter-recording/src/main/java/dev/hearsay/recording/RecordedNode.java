@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 import dev.hearsay.application.node.DrivenNode;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.application.recording.Entry.EndReason;
+import dev.hearsay.recording.Entry.EndReason;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;

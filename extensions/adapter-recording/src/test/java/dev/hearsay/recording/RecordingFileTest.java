@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.recording.RecordCodec.Adapter;
-import dev.hearsay.application.recording.ReplayReport.Ending;
+import dev.hearsay.recording.RecordCodec.Adapter;
+import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.application.recording.ReplayReport.Ending;
+import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.routing.PushSettings;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
-import dev.hearsay.application.recording.RecordCodec.Adapter;
+import dev.hearsay.recording.RecordCodec.Adapter;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.recording;
+package dev.hearsay.recording;
 
-import dev.hearsay.application.recording.ReplayReport.Ending;
+import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.platform.FileAccess;
