@@ -10,7 +10,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.tls.DraftCertificate;
+import dev.hearsay.pki.DraftCertificate;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;

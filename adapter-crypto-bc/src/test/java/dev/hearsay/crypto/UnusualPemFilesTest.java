@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.tls.DraftCertificate;
+import dev.hearsay.pki.DraftCertificate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
-import dev.hearsay.wire.tls.TlsName;
+import dev.hearsay.pki.TlsName;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NegotiationType;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

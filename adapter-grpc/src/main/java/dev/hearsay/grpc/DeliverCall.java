@@ -12,7 +12,7 @@ import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.net.GuardedListener;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.ArrayDeque;

@@ -14,7 +14,7 @@ import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.net.DialOrder;
 import dev.hearsay.net.GuardedListener;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.TlsFileReader;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;

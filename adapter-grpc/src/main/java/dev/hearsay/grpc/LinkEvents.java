@@ -7,7 +7,7 @@ import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.net.GuardedListener;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.TlsFileReader;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;

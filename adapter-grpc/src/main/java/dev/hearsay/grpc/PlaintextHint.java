@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-import static dev.hearsay.wire.tls.FailureText.MAY_EXPECT_TLS;
+import static dev.hearsay.pki.FailureText.MAY_EXPECT_TLS;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-import dev.hearsay.wire.tls.FabricTrustManager;
-import dev.hearsay.wire.tls.UnderscoreHostName;
+import dev.hearsay.pki.FabricTrustManager;
+import dev.hearsay.pki.UnderscoreHostName;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslCertificateException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.grpc.netty.shaded.io.netty.internal.tcnative.CertificateVerifier;

@@ -5,7 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.net.HealthChecks;
 import dev.hearsay.net.RejectionListener;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;

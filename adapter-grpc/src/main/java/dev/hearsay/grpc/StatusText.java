@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import io.grpc.Status;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -33,7 +33,7 @@
  * <tr><td>TLS settings; TLS certificate verification</td>
  * <td>{@code TlsContexts}; {@code ReplaceableTrustManager}</td></tr>
  * <tr><td>TLS key formats and accepted certificates; TLS library selection</td>
- * <td>{@code dev.hearsay.wire.tls}; {@code TlsLibrary}, {@code ServerTlsNegotiator}</td></tr>
+ * <td>{@code dev.hearsay.pki}; {@code TlsLibrary}, {@code ServerTlsNegotiator}</td></tr>
  * <tr><td>Ordering of calls to the node's listener</td>
  * <td>{@code LinkEvents}, {@code GuardedListener}</td></tr>
  * </table>

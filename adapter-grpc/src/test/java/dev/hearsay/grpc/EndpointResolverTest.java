@@ -9,7 +9,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.fixtures.network.SilentHosts;
 import dev.hearsay.testkit.contracts.CommStation;
-import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.pki.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -12,7 +12,7 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.contracts.OrdererClientContract;
 import dev.hearsay.testkit.contracts.OrdererStation;
-import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.pki.TestAuthority;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

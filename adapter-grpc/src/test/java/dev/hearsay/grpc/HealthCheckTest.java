@@ -15,7 +15,7 @@ import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.TlsAuthority;
-import dev.hearsay.wire.tls.TestAuthority.Issued;
+import dev.hearsay.pki.TestAuthority.Issued;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-import static dev.hearsay.wire.tls.TestAuthority.keyUsage;
+import static dev.hearsay.pki.TestAuthority.keyUsage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,11 +9,11 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import dev.hearsay.testkit.contracts.CommStation;
-import dev.hearsay.wire.tls.FabricTrustManager;
-import dev.hearsay.wire.tls.KeyType;
-import dev.hearsay.wire.tls.TestAuthority;
-import dev.hearsay.wire.tls.TestAuthority.Issued;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.FabricTrustManager;
+import dev.hearsay.pki.KeyType;
+import dev.hearsay.pki.TestAuthority;
+import dev.hearsay.pki.TestAuthority.Issued;
+import dev.hearsay.pki.TlsFileReader;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.LazyX509Certificate;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

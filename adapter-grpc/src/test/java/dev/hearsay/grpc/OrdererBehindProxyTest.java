@@ -14,7 +14,7 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
-import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.pki.TestAuthority;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;

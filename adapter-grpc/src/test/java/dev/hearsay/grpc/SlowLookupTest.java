@@ -13,7 +13,7 @@ import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.testkit.contracts.OrdererRecorder.Ended;
-import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.pki.TestAuthority;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
-import dev.hearsay.wire.tls.TestAuthority;
-import dev.hearsay.wire.tls.TestAuthority.Issued;
+import dev.hearsay.pki.TestAuthority;
+import dev.hearsay.pki.TestAuthority.Issued;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.time.InstantSource;

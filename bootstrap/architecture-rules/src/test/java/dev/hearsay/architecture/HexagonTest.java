@@ -355,10 +355,10 @@ final class HexagonTest {
   @ArchTest
   static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
       classes()
-          .that(in("wire.der..", "wire.tls..", "net", "socket..", "testkit.examples.."))
+          .that(in("wire.der..", "pki..", "net", "socket..", "testkit.examples.."))
           .should()
           .onlyDependOnClassesThat(
-              in("domain..", "wire.der..", "wire.tls..", "net", "socket..", "testkit.examples..")
+              in("domain..", "wire.der..", "pki..", "net", "socket..", "testkit.examples..")
                   .or(
                       resideInAnyPackage(
                           "java..", "javax.net.ssl..", "javax.security..", "org.jspecify.."))

@@ -13,7 +13,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.wire.der.PemFile;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.TlsFileReader;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.hearsay.net.ConnectionLimiter;
 import dev.hearsay.net.RejectionListener;
 import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.socket.StreamTransport.Server;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

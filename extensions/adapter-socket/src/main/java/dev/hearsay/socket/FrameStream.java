@@ -4,7 +4,7 @@ package dev.hearsay.socket;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.time.Progress;
 import dev.hearsay.socket.Frame.Signal;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

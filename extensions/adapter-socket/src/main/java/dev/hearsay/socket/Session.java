@@ -3,7 +3,7 @@ package dev.hearsay.socket;
 
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.socket.StreamTransport.Connection;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;

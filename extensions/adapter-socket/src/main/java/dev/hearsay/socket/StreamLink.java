@@ -11,7 +11,7 @@ import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.net.GuardedListener;
 import dev.hearsay.socket.Frame.Signal;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import java.io.IOException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;

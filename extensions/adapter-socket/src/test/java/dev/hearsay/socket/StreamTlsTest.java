@@ -15,7 +15,7 @@ import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.TlsAuthority;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,8 +2,8 @@
 package dev.hearsay.net;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.tls.FailureText;
-import dev.hearsay.wire.tls.TlsName;
+import dev.hearsay.pki.FailureText;
+import dev.hearsay.pki.TlsName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -5,7 +5,7 @@ package dev.hearsay.testkit.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.TlsFileReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

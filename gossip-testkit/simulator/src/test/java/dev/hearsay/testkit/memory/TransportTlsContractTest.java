@@ -18,7 +18,7 @@ import dev.hearsay.socket.StreamTransport;
 import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.contracts.TransportContract;
 import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.TlsFileReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

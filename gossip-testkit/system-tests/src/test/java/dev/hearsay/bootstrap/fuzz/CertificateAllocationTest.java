@@ -22,7 +22,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.pki.TlsFileReader;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.msp.FabricMSPConfig;
 import dev.hearsay.wire.msp.MSPConfig;
-import dev.hearsay.wire.tls.KeyType;
+import dev.hearsay.pki.KeyType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

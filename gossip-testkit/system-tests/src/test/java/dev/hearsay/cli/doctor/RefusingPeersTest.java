@@ -11,7 +11,7 @@ import dev.hearsay.bootstrap.node.SampleOrderer;
 import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import dev.hearsay.grpc.TestOrderer;
-import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.pki.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

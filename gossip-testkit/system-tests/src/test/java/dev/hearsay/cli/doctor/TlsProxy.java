@@ -4,7 +4,7 @@ package dev.hearsay.cli.doctor;
 
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.tls.PemSslContext;
+import dev.hearsay.pki.PemSslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,7 +3,7 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.tls.PemSslContext;
+import dev.hearsay.pki.PemSslContext;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ package dev.hearsay.cli.doctor;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.limit.PrintableText;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ package dev.hearsay.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.pki.FailureText;
 import org.junit.jupiter.api.Test;
 
 class FindingTest {

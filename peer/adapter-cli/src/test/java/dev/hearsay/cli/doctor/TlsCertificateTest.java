@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.tls.TestAuthority;
-import dev.hearsay.wire.tls.TestAuthority.Issued;
+import dev.hearsay.pki.TestAuthority;
+import dev.hearsay.pki.TestAuthority.Issued;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.wire.der.PemFile;
-import dev.hearsay.wire.tls.PemSslContext;
+import dev.hearsay.pki.PemSslContext;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
 import java.util.List;

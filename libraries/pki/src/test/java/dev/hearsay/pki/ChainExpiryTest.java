@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.tls;
+package dev.hearsay.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

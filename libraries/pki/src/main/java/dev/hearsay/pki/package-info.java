@@ -6,7 +6,7 @@
  */
 @InternalApi
 @NullMarked
-package dev.hearsay.wire.tls;
+package dev.hearsay.pki;
 
 import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.tls;
+package dev.hearsay.pki;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

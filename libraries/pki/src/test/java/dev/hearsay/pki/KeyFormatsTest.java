@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.tls;
+package dev.hearsay.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.wire.tls.TestAuthority.Issued;
+import dev.hearsay.pki.TestAuthority.Issued;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.tls;
+package dev.hearsay.pki;
 
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CertificateRefusal;

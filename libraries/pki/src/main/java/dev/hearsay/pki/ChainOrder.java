@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.wire.tls;
+package dev.hearsay.pki;
 
 import dev.hearsay.domain.InternalApi;
 import java.security.cert.X509Certificate;
