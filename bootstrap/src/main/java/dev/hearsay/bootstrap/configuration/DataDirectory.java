@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.ledger.BlockLogDirectory;

@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Module;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.cli.node.NodeOptions;

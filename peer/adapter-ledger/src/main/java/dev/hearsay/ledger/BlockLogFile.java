@@ -3,7 +3,6 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;

@@ -7,7 +7,6 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ForeignChainException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.StoredBlocks;
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;

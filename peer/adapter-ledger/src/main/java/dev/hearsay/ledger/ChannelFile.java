@@ -6,7 +6,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
-import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;

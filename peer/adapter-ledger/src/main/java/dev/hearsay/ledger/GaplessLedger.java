@@ -3,9 +3,7 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.FileNames;
-import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.peer.WorkMeter;
 import dev.hearsay.domain.id.BlockNumbers;

@@ -2,9 +2,7 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.FileNames;
-import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.ledger;
 
-import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.InternalApi;
 import java.nio.file.Files;
 import java.nio.file.Path;

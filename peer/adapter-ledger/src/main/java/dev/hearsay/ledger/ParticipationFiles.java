@@ -4,7 +4,7 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;

@@ -9,7 +9,6 @@ import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

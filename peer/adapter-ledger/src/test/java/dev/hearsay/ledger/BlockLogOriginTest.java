@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.domain.id.Bytes;

@@ -5,7 +5,6 @@ package dev.hearsay.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

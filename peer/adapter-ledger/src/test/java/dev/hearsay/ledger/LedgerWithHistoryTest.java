@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.BlockLogReadException;
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.Ledger;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.LedgerStore;
-import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;

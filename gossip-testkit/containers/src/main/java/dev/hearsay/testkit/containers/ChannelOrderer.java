@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
-import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;

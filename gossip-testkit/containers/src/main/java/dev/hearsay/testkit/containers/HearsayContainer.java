@@ -4,7 +4,7 @@ package dev.hearsay.testkit.containers;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.github.dockerjava.api.exception.DockerException;
-import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.delivery.ChannelDelivery;
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.acceptance.RunningNodes;
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Load;

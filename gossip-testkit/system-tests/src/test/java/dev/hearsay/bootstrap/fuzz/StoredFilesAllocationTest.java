@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.recording.Replay;
 import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.wire.ProtobufCodec;

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.bootstrap.it.SigningPeer;

@@ -13,7 +13,7 @@ import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.BatchMemory;
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;

@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.recording.Replay;
 import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.application.service.Await;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.admin.LedgerInfo;
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.node.NodeOptions;

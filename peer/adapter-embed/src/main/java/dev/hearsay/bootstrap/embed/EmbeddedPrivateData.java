@@ -2,7 +2,7 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.CommitService;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.BcCrypto;

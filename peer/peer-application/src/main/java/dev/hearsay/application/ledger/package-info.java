@@ -3,7 +3,7 @@
  * The ledger of a channel. {@link dev.hearsay.application.ledger.Follower} sorts the blocks from
  * gossip and other sources, passes them to the ledger, and reports the height to the gossip service
  * through {@link dev.hearsay.application.ledger.ChannelGossip}. {@link
- * dev.hearsay.application.ledger.BlockLog} keeps the blocks in a file.
+ * dev.hearsay.ledger.BlockLog} keeps the blocks in a file.
  */
 @NullMarked
 package dev.hearsay.application.ledger;

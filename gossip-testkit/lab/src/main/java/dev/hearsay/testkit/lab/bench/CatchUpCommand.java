@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.BlockSizeOption;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.ledger;
 
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.ledger.BlockIndex.Entry;
+import dev.hearsay.ledger.BlockIndex.Entry;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.ledger;
 
 import dev.hearsay.domain.InternalApi;
 import java.io.IOException;

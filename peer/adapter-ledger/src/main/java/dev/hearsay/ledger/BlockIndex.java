@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.ledger;
 
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.id.BlockNumbers;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.platform.DurableFiles;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.ledger;
+package dev.hearsay.platform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
