@@ -35,7 +35,7 @@ class MinimalTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "dev.hearsay.application.startup.FullNode",
+        "dev.hearsay.peer.startup.FullNode",
         "dev.hearsay.recording.Recorder",
         "dev.hearsay.mvstore.MvTransientStore",
         "dev.hearsay.socket.StreamComm"

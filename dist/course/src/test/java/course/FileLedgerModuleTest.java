@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.inject.ConfigurationException;
 import com.google.inject.Module;
-import dev.hearsay.application.startup.FullNode;
-import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.peer.startup.FullNode;
+import dev.hearsay.peer.startup.NodeStartup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -40,13 +40,9 @@ final class DomainPackagesTest {
     allow("provider", "id", "port");
     // what several parts of the protocol use
     allow("msgstore", "id", "message", "time");
-    allow("privatedata", "id", "message", "port");
     allow("emitter", "id", "message", "port", "time");
     allow("compression", "id", "message", "port", "time");
     allow("trust", "event", "id", "message", "msgstore", "port", "time");
-    allow("configupdate", "config", "id", "policy", "port");
-    allow("delivery", "config", "event", "id", "port", "time");
-    allow("election", "delivery", "id", "message", "port", "time");
     // the protocol
     allow("handshake", "id", "message", "port", "trust", "time");
     allow("connection", "event", "handshake", "id", "message", "port", "time", "trust");
@@ -131,6 +127,12 @@ final class DomainPackagesTest {
         "port",
         "time",
         "trust");
+    // the peer's rules
+    allow("election");
+    allow("peer.privatedata", "id", "message", "port");
+    allow("peer.configupdate", "config", "id", "policy", "port");
+    allow("peer.delivery", "config", "event", "id", "port", "time");
+    allow("peer.election", "election", "peer.delivery", "id", "message", "port", "time");
   }
 
   private void allow(String name, String... dependencies) {
@@ -167,7 +169,7 @@ final class DomainPackagesTest {
 
   @ArchTest
   void everyPackageIsListed(JavaClasses classes) {
-    List<String> packages = new ArrayList<>(List.of("*.hearsay.domain"));
+    List<String> packages = new ArrayList<>(List.of("*.hearsay.domain", "*.hearsay.domain.peer"));
     allowed.keySet().forEach(name -> packages.add(packageOf(name)));
     classes()
         .that()

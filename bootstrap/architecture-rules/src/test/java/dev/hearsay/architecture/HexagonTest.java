@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * <pre>
  *   driving adapters         the hexagon          driven adapters
  *                       +-------------------+
- *   cli  ----+          |    application    |          +---- grpc, crypto, pkcs11, wire
+ *   cli  ----+          | application, peer |          +---- grpc, crypto, pkcs11, wire
  *            +--------> |   +-----------+   | <--------+---- ledger, mvstore
  *   http ----+          |   |  domain   |   |          +---- metrics, socket, websocket
  *                       +---+-----------+---+
@@ -48,12 +48,8 @@ final class HexagonTest {
   private static final String TEST_KIT = "*.hearsay.testkit..";
   private static final String BOOTSTRAP = "*.hearsay.bootstrap..";
 
-  /** adapter-recording. Its package is public API, and so keeps its name. */
-  private static final DescribedPredicate<JavaClass> RECORDING = in("recording..");
-
-  /** The gossip service and the peer's use cases. */
-  private static final DescribedPredicate<JavaClass> APPLICATION =
-      in("application..").and(not(RECORDING));
+  /** The use cases of the gossip service and of the peer. */
+  private static final DescribedPredicate<JavaClass> APPLICATION = in("application..", "peer..");
 
   /** Every other top-level package is an adapter, so a new adapter needs no new rule. */
   private static final DescribedPredicate<JavaClass> ADAPTERS =
@@ -62,26 +58,28 @@ final class HexagonTest {
           .and(not(APPLICATION))
           .as("adapters");
 
-  private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..").or(RECORDING);
+  private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..", "recording..");
 
   /** The code that adapters share: proto, pki and net. */
-  private static final DescribedPredicate<JavaClass> LIBRARIES = in("wire..", "net..");
+  private static final DescribedPredicate<JavaClass> LIBRARIES = in("wire..", "pki..", "net..");
 
-  /** The peer's rules and ports. They are pure, so they are in the domain. */
-  private static final DescribedPredicate<JavaClass> PEER_DOMAIN =
-      in("domain.(configupdate|delivery|election|privatedata)..")
+  /** The peer's types that users import, and that therefore keep their packages. */
+  private static final DescribedPredicate<JavaClass> DOCUMENTED_PEER_TYPES =
+      named("application.commit.(LedgerStore|JoinBlock)")
+          .or(
+              named(
+                  "application.privatedata.(PrivateData(Handler|Format)|InMemoryTransientStore|WaitingBlocks)"))
+          .or(named("domain.election.ElectionSettings"))
           .or(named("domain.port.(BackfillableLedger|BlockFormat|Ledger|Orderer(Client|Listener))"))
           .or(named("domain.(port.TransientStore|provider.TransientStoreProvider)"));
+
+  /** A node that keeps ledgers: its use cases, and its rules, which are pure. */
+  private static final DescribedPredicate<JavaClass> PEER =
+      in("peer..", "domain.peer..").or(DOCUMENTED_PEER_TYPES);
 
   /** Hearsay's additions to Fabric's block gossip. */
   private static final DescribedPredicate<JavaClass> BLOCK_EXTENSIONS =
       in("domain.(compression|extension|lazypush|parts)..");
-
-  /** Matches the module's directory, and also the copy of its JAR in bootstrap/target/lib. */
-  private static final DescribedPredicate<JavaClass> PEER_APPLICATION =
-      describe(
-          "are in peer-application",
-          type -> type.getSource().orElseThrow().getUri().toString().contains("/peer-application"));
 
   /** The beginnings of the full names of the methods that bypass a class's interface. */
   private static final Pattern DEEP_REFLECTION =
@@ -141,7 +139,7 @@ final class HexagonTest {
       noClasses()
           .that(resideInAPackage(BOOTSTRAP).and(not(in("bootstrap.embed.."))))
           .should()
-          .dependOnClassesThat(named("application.commit.(Committer|ChannelLifecycle)"))
+          .dependOnClassesThat(named("peer.(commit.Committer|channel.ChannelLifecycle)"))
           .because("bootstrap only wires, and leaves decisions to the peer's use cases");
 
   @ArchTest
@@ -181,9 +179,12 @@ final class HexagonTest {
           .notDependOnEachOther()
           .ignoreDependency(not(ADAPTERS), alwaysTrue())
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
-          // Adapters build on the libraries, and net builds on pki.
+          // Adapters build on the libraries, and net builds on the other two.
           .ignoreDependency(not(LIBRARIES), LIBRARIES)
           .ignoreDependency(in("net.."), LIBRARIES)
+          // Exception: wire.der is part of pki. It keeps its name, because the example crypto
+          // adapter imports it, and users have copied that adapter.
+          .ignoreDependency(in("pki.."), in("wire.der.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
           // Exception: BlockHeadline is a component of the record ChannelFile. Both are public API,
@@ -203,7 +204,7 @@ final class HexagonTest {
   static final ArchRule DRIVEN_ADAPTERS_NEED_ONLY_THE_DOMAIN =
       noClasses()
           .that(ADAPTERS.and(not(DRIVING)))
-          // Exception: it implements LedgerStore, a port of the application, with BlockLog.
+          // Exception: the ledger adapter implements ports that the peer's use cases declare.
           .and(not(in("ledger..")))
           .should()
           .dependOnClassesThat(APPLICATION)
@@ -223,9 +224,6 @@ final class HexagonTest {
   static final ArchRule APPLICATION_DOES_NO_IO =
       noClasses()
           .that(APPLICATION)
-          // Exception: the peer's BlockLog shares a public package with its use cases, so it and
-          // its helpers cannot move to adapter-ledger.
-          .and(not(named("application.ledger.(BlockLog(Record|Scan)?|BlockIndex|SharedFile)")))
           .should()
           .dependOnClassesThat(
               resideInAnyPackage("java.net..", "java.nio.channels..")
@@ -254,13 +252,12 @@ final class HexagonTest {
                   access -> DEEP_REFLECTION.matcher(access.getTarget().getFullName()).lookingAt()))
           .because("the hexagon knows its adapters only through their ports");
 
-  /** Gossip cannot use peer-application either, because it is compiled without that module. */
   @ArchTest
   static final ArchRule GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES =
       noClasses()
-          .that(in("domain..", "application..").and(not(PEER_DOMAIN.or(PEER_APPLICATION))))
+          .that(in("domain..", "application..").and(not(PEER)))
           .should()
-          .dependOnClassesThat(PEER_DOMAIN)
+          .dependOnClassesThat(PEER)
           .because("gossip can be read and used without ledgers, orderers or private data");
 
   @ArchTest

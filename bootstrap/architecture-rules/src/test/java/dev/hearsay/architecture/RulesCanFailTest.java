@@ -66,7 +66,7 @@ class RulesCanFailTest {
         row(
             HexagonTest.BOOTSTRAP_DOES_NOT_REACH_INTO_CHANNELS,
             "commit.Committer",
-            "commit.ChannelLifecycle"),
+            "channel.ChannelLifecycle"),
         row(HexagonTest.BOOTSTRAP_IMPLEMENTS_NO_DRIVING_PORT, "MakesDecisions"),
         row(HexagonTest.MODULES_LOOK_NOTHING_UP, "ServiceLocator"),
         row(HexagonTest.ONLY_THE_WIRING_SEES_ALL_COMPONENTS, "HoldsAllComponents"),

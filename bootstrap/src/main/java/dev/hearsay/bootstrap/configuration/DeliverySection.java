@@ -3,17 +3,17 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
-import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.OrdererOverride;
 import dev.hearsay.pki.TlsFileReader;
+import dev.hearsay.wire.der.PemFile;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.List;

@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.application.admin.AdminSettings;
-import dev.hearsay.application.admin.HttpAddress;
-import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.http.operations.OperationsSettings;
+import dev.hearsay.peer.admin.AdminSettings;
+import dev.hearsay.peer.admin.HttpAddress;
+import dev.hearsay.peer.admin.HttpSecurity;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;

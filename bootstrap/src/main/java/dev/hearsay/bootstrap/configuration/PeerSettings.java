@@ -2,17 +2,17 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.http.operations.OperationsSettings;
+import dev.hearsay.peer.NodeEndpoints;
+import dev.hearsay.peer.admin.AdminSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.pkcs11.TokenSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
@@ -12,6 +11,7 @@ import dev.hearsay.bootstrap.configuration.PeerSettings.PrivateData;
 import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.peer.NodeEndpoints;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

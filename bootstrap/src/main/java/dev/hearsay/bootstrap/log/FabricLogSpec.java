@@ -60,7 +60,7 @@ final class FabricLogSpec {
               "gossip.pull",
               "gossip.service",
               "gossip.state"),
-          "dev.hearsay.application.delivery",
+          "dev.hearsay.peer.delivery",
           List.of("deliveryClient", "peer.blocksprovider", "peer.orderers"),
           "dev.hearsay.crypto",
           List.of("msp", "msp.identity", "bccsp"),

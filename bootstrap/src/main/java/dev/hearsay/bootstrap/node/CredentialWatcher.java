@@ -3,10 +3,10 @@
 package dev.hearsay.bootstrap.node;
 
 import com.google.common.base.Throwables;
-import dev.hearsay.application.operate.CredentialRenewal;
-import dev.hearsay.application.operate.CredentialRenewal.Loader;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CertificateDates.Validity;
+import dev.hearsay.peer.operate.CredentialRenewal;
+import dev.hearsay.peer.operate.CredentialRenewal.Loader;
 import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.platform.Threads;
 import java.security.SignatureException;

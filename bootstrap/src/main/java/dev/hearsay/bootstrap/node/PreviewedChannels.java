@@ -2,16 +2,16 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
-import dev.hearsay.application.commit.ChannelMemory;
-import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.participation.ChannelHost;
-import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.peer.channel.ChannelManager;
+import dev.hearsay.peer.channel.ChannelManager.ChannelInfo;
+import dev.hearsay.peer.commit.ChannelMemory;
+import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.peer.participation.ChannelHost;
+import dev.hearsay.peer.startup.NodeStartup;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.google.inject.Provider;
 import com.google.inject.ProvisionException;
 import com.google.inject.Stage;
 import com.google.inject.spi.Message;
-import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.peer.startup.NodeStartup;
 import java.util.Collection;
 
 /**

@@ -3,7 +3,6 @@ package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
-import dev.hearsay.application.delivery.RequestSigner;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.port.OrdererClient;
@@ -11,6 +10,7 @@ import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.peer.delivery.RequestSigner;
 import java.time.InstantSource;
 
 /** Binds {@link OrdererClient} to Fabric's Deliver service over gRPC. */

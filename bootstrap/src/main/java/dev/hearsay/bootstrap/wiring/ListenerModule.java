@@ -4,9 +4,9 @@ package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.Multibinder;
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.peer.commit.CommitListener;
 import java.util.List;
 
 /** Adds listeners, such as a live view, that receive a node's events or its committed blocks. */

@@ -4,18 +4,18 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

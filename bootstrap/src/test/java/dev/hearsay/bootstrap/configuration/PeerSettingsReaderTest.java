@@ -4,9 +4,6 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.admin.AdminSettings;
-import dev.hearsay.application.admin.HttpAddress;
-import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.domain.id.Endpoint;
@@ -14,6 +11,9 @@ import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.http.operations.OperationsSettings;
+import dev.hearsay.peer.admin.AdminSettings;
+import dev.hearsay.peer.admin.HttpAddress;
+import dev.hearsay.peer.admin.HttpSecurity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

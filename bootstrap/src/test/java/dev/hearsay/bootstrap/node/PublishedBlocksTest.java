@@ -4,13 +4,13 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.operate.PublishedBlocks;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.fixtures.SealCrypto;
 import dev.hearsay.fixtures.StubbedNode;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.peer.operate.PublishedBlocks;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;

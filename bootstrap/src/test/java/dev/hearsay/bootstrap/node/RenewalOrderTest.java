@@ -4,11 +4,11 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.operate.CredentialRenewal;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.signature.SigningFunction;
+import dev.hearsay.peer.operate.CredentialRenewal;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -24,7 +24,7 @@
  * dev.hearsay.domain.port.Ledger}, {@link dev.hearsay.domain.port.BackfillableLedger}, {@link
  * dev.hearsay.domain.port.BlockFormat}, {@link dev.hearsay.domain.port.OrdererClient} and {@link
  * dev.hearsay.domain.port.TransientStore}. In the source code of {@code peer-application}, the
- * package {@code dev.hearsay.application.peer} lists them with the peer's other ports.
+ * package {@code dev.hearsay.peer} lists them with the peer's other ports.
  *
  * <p>An adapter or a wrapper that compiles is complete: no default method weakens a guarantee. To
  * change only a few methods, extend {@link dev.hearsay.domain.port.ForwardingComm}, {@link

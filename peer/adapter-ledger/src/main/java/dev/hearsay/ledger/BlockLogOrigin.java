@@ -4,9 +4,7 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.commit.ForeignChainException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.commit.StoredBlocks;
 import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
@@ -16,6 +14,8 @@ import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.peer.commit.ForeignChainException;
+import dev.hearsay.peer.commit.StoredBlocks;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.function.BiPredicate;

@@ -2,8 +2,8 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.peer.WorkMeter;
 import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.peer.WorkMeter;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

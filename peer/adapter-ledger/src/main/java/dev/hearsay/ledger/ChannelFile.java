@@ -3,16 +3,16 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.commit.LoadedJoinBlock;
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.peer.commit.LoadedJoinBlock;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.FileKind;

@@ -3,15 +3,15 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.peer.WorkMeter;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.peer.WorkMeter;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileAccess;
+import dev.hearsay.platform.FileNames;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

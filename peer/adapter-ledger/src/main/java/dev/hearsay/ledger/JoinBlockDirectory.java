@@ -4,11 +4,11 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.peer.participation.JoinBlockSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.platform.FileNames;
-import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.peer.participation.ParticipationStore;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.commit.CommitPorts;
-import dev.hearsay.application.commit.Committer;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -16,6 +14,8 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.peer.commit.CommitPorts;
+import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

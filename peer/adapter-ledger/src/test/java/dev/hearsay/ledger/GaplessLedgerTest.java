@@ -271,7 +271,7 @@ class GaplessLedgerTest {
       }
     }
 
-    try (LogCapture lines = new LogCapture("dev.hearsay.application.ledger");
+    try (LogCapture lines = new LogCapture("dev.hearsay.ledger");
         BlockLog log = BlockLog.openLedger(file(), 0, (before, block) -> false)) {
       assertThat(log.size()).isEqualTo(10);
       assertThat(lines.contains("because its index is incomplete", 10)).isTrue();

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.participation.JoinBlockSource.Contents;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.peer.participation.JoinBlockSource.Contents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.participation.ParticipationStore.LastCommand;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.peer.participation.ParticipationStore.LastCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

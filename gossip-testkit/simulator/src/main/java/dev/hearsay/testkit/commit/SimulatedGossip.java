@@ -3,9 +3,6 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.ledger.ChannelGossip;
-import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
@@ -31,6 +28,9 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.trust.MessageSigner;
+import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.peer.follower.ChannelGossip;
+import dev.hearsay.peer.follower.Follower;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.invariant;
 
-import dev.hearsay.application.commit.Committer;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.peer.delivery.Stall;
+import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.testkit.commit.CommitObserver;
 import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;

@@ -3,13 +3,13 @@ package dev.hearsay.testkit.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;

@@ -5,8 +5,6 @@ import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.Output;
@@ -18,6 +16,8 @@ import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.peer.commit.CommitListener;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;

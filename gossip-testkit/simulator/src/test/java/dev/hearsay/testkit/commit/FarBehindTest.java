@@ -4,8 +4,8 @@ package dev.hearsay.testkit.commit;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.history.OrdererHeight;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.peer.history.OrdererHeight;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,9 +4,9 @@ package dev.hearsay.testkit.commit;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.commit.ChannelLifecycle;
-import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
+import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;

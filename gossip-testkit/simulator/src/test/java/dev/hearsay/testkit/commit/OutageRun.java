@@ -4,14 +4,14 @@ package dev.hearsay.testkit.commit;
 
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 
-import dev.hearsay.application.commit.ChannelLifecycle;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
-import dev.hearsay.domain.election.ElectionSettings;
+import dev.hearsay.peer.channel.ChannelLifecycle;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.OrdererOverride;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;

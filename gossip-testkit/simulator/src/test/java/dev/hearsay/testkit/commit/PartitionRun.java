@@ -3,11 +3,11 @@ package dev.hearsay.testkit.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.condition.Blackhole;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;

@@ -5,7 +5,6 @@ package dev.hearsay.testkit.commit;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
@@ -18,6 +17,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.memory.Traffic;

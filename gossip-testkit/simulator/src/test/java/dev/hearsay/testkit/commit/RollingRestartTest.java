@@ -6,7 +6,7 @@ import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

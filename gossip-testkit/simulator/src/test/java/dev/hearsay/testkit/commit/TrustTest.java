@@ -6,10 +6,10 @@ import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.commit.ChannelLifecycle;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.peer.channel.ChannelLifecycle;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import java.time.Duration;
 import java.util.List;

@@ -177,7 +177,7 @@ enum Bug {
 
   /** After a full disk, the block that did not fit is appended even if earlier ones were lost. */
   GAP_AFTER_FULL_DISK(
-      "application.commit.LedgerWriter",
+      "peer.commit.LedgerWriter",
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
       CommitInvariants.NO_SKIP,
@@ -185,14 +185,11 @@ enum Bug {
 
   /** A restarted node continues after its join block instead of its ledger. */
   LEDGER_IGNORED_AT_RESTART(
-      "application.commit.Committer",
-      "continueFromLedger",
-      toNothing(),
-      CommitInvariants.GAPLESS_PREFIX),
+      "peer.commit.Committer", "continueFromLedger", toNothing(), CommitInvariants.GAPLESS_PREFIX),
 
   /** The node is not told about a new configuration. */
   CONFIGURATION_NOT_APPLIED(
-      "application.commit.ConfigurationTracker",
+      "peer.commit.ConfigurationTracker",
       "apply",
       toAnswer(Bug::noChange),
       CommitInvariants.RIGHT_CONFIGURATION),
@@ -202,10 +199,7 @@ enum Bug {
    * one.
    */
   STORED_CONFIGURATION_IGNORED(
-      "application.commit.StoredBlocks",
-      "isNewer",
-      toAnswer(false),
-      CommitInvariants.RIGHT_CONFIGURATION),
+      "peer.commit.StoredBlocks", "isNewer", toAnswer(false), CommitInvariants.RIGHT_CONFIGURATION),
 
   /** Updates need no signatures of administrators. */
   ADMINISTRATORS_NOT_CHECKED(
@@ -223,44 +217,38 @@ enum Bug {
 
   /** Blocks are never forced. */
   BLOCKS_NOT_FORCED(
-      "application.commit.Committer$Attachment",
-      "force",
-      toNothing(),
-      CommitInvariants.DURABLE_HEIGHT),
+      "peer.commit.Committer$Attachment", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT),
 
   /** A channel stays suspended after its disk has been freed. */
   NOT_RESUMED_AFTER_FULL_DISK(
-      "application.commit.ChannelLifecycle",
-      "resume",
-      toNothing(),
-      CommitInvariants.COMPLETE_LEDGER),
+      "peer.channel.ChannelLifecycle", "resume", toNothing(), CommitInvariants.COMPLETE_LEDGER),
 
   /** A ledger skips to its join block without waiting for an answer from any source. */
   SILENCE_TAKEN_AS_DENIAL(
-      "application.history.CatchUp", "isGapPermanent", toAnswer(true), CommitInvariants.NO_SKIP, 3),
+      "peer.history.CatchUp", "isGapPermanent", toAnswer(true), CommitInvariants.NO_SKIP, 3),
   /** Backfilled blocks are served before their signatures have been checked. */
   UNVERIFIED_HISTORY_SERVED(
-      "application.history.VerifiedBlocks",
+      "peer.history.VerifiedBlocks",
       "read",
       withCall("isBelow", constant(false)),
       CommitInvariants.VALID_HISTORY,
       9),
   /** The hash of a join block is not compared with the ledger. */
   JOIN_BLOCK_NOT_COMPARED(
-      "application.commit.StoredChain",
+      "peer.commit.StoredChain",
       "requireSameChain",
       toNothing(),
       CommitInvariants.MATCHING_JOIN_BLOCK,
       4),
   /** The blocks that a failed write has lost reach the consumer again. */
   CONSUMER_REWOUND_AFTER_FULL_DISK(
-      "application.commit.LedgerWriter",
+      "peer.commit.LedgerWriter",
       "recover",
       first(Bug::rewindConsumer),
       CommitInvariants.CONSUMED_IN_ORDER),
   /** An orderer may send 256 blocks ahead, whatever their size. */
   BLOCKS_COUNTED_INSTEAD_OF_BYTES(
-      "application.delivery.SharedOrdererClient$View",
+      "peer.delivery.SharedOrdererClient$View",
       "request",
       first(code -> {
         code.push(256);
@@ -270,16 +258,17 @@ enum Bug {
       2),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
-      "application.ledger.Follower",
-      "makeDurable",
-      toNothing(),
-      CommitInvariants.PUBLISHED_IS_STORED),
+      "peer.follower.Follower", "makeDurable", toNothing(), CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
-      "domain.peer.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING),
+      "domain.peer.delivery.BlockStream",
+      "requestNext",
+      toNothing(),
+      CommitInvariants.KEEPS_GROWING),
 
   /** Followers wait for an election, however long the leader's blocks fail to arrive. */
-  NO_STANDBY("domain.peer.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 11);
+  NO_STANDBY(
+      "domain.peer.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 11);
 
   private static final int SEEDS = 5;
 
@@ -342,14 +331,14 @@ enum Bug {
   /** Puts the ledger height on the stack at which the writer has failed to append. */
   private static void heightOfFailedAppend(GeneratorAdapter code) {
     code.loadThis();
-    code.getField(nameOf("application.commit.LedgerWriter"), "unstoredAt", Type.LONG_TYPE);
+    code.getField(nameOf("peer.commit.LedgerWriter"), "unstoredAt", Type.LONG_TYPE);
   }
 
   /** Makes the writer forget which blocks the listeners have seen. */
   private static void rewindConsumer(GeneratorAdapter code) {
     code.loadThis();
     code.push(0L);
-    code.putField(nameOf("application.commit.LedgerWriter"), "nextCommitting", Type.LONG_TYPE);
+    code.putField(nameOf("peer.commit.LedgerWriter"), "nextCommitting", Type.LONG_TYPE);
   }
 
   /** Puts a completed stage on the stack, as if the node had applied a change. */
@@ -363,10 +352,11 @@ enum Bug {
   /** Whether the bug is in the commit path, which only scenarios with commits run. */
   boolean needsCommits() {
     return Stream.of(
-            "application.commit.",
-            "application.delivery.",
-            "application.history.",
-            "application.ledger.",
+            "peer.channel.",
+            "peer.commit.",
+            "peer.delivery.",
+            "peer.history.",
+            "peer.follower.",
             "domain.peer.configupdate.",
             "domain.peer.delivery.",
             "domain.peer.election.")

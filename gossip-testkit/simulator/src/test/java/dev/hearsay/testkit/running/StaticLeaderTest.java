@@ -12,15 +12,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.acceptance.RunningNodes;
-import dev.hearsay.application.delivery.ChannelDelivery;
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.ledger.BlockLog;
+import dev.hearsay.peer.delivery.ChannelDelivery;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;

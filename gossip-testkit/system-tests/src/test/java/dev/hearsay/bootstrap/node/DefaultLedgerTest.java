@@ -4,12 +4,12 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -216,7 +216,7 @@ class DefaultLedgerTest extends NodeFixture {
   void channelStallsWhileItsBlocksCannotBeStored() throws Exception {
     folder.with("peer.gossip.orgLeader", "true"); // at whose orderer nobody answers
     try (LogCapture log = new LogCapture("hearsay.node");
-        LogCapture delivery = new LogCapture("dev.hearsay.application.delivery");
+        LogCapture delivery = new LogCapture("dev.hearsay.peer.delivery");
         CommandInThread node = node()) {
       awaitLog(delivery, "is not sending blocks", 1);
       publish(2);

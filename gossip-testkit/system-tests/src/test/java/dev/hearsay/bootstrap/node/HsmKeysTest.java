@@ -5,7 +5,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.operate.CredentialRenewal;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
@@ -25,6 +24,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
+import dev.hearsay.peer.operate.CredentialRenewal;
 import dev.hearsay.pkcs11.SoftHsm;
 import dev.hearsay.pkcs11.TokenKey;
 import dev.hearsay.pkcs11.TokenSettings;
@@ -138,7 +138,7 @@ class HsmKeysTest extends NodeFixture {
     int port = TestPorts.next();
     folder.with("metrics.address", "127.0.0.1:" + port).with("peer.gossip.orgLeader", "true");
     useSilentOrderer();
-    try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
+    try (LogCapture log = new LogCapture("dev.hearsay.peer.delivery");
         NodeProcess ignored = start(genesis("mychannel"))) {
       // Wait for the signatures of the start, so that the failure below is not one of theirs.
       awaitLog(log, "is not sending blocks", 1);

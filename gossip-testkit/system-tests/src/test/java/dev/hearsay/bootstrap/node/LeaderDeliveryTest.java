@@ -64,7 +64,7 @@ class LeaderDeliveryTest extends NodeFixture {
   }
 
   private void assertAsksOrderer() {
-    try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
+    try (LogCapture log = new LogCapture("dev.hearsay.peer.delivery");
         NodeProcess ignored = startObserved()) {
       awaitLog(log, "orderer " + orderer + " is not sending blocks", 1);
     }

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.admin.LedgerInfo;
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.node.NodeOptions;
@@ -21,7 +19,9 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.peer.admin.LedgerInfo;
 import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
@@ -322,7 +322,7 @@ class ReconfigurationTest extends NodeFixture {
   @Test
   void refusedConfigurationStopsItsChannelOnly() throws IOException, InterruptedException {
     ChannelFile second = file(folder.channel("other", folder.firstOrgInChannel(first)));
-    try (LogCapture log = new LogCapture("dev.hearsay.application.ledger");
+    try (LogCapture log = new LogCapture("dev.hearsay.peer.follower");
         NodeProcess follower = start(genesis, second)) {
       awaitPeers(1);
       admin.publish(CHANNEL, orderer.next(10).serialized());
@@ -344,7 +344,7 @@ class ReconfigurationTest extends NodeFixture {
     publishRefused();
 
     for (int run = 0; run < 2; run++) {
-      try (LogCapture log = new LogCapture("dev.hearsay.application.ledger");
+      try (LogCapture log = new LogCapture("dev.hearsay.peer.follower");
           NodeProcess follower = start(withBlockLog(genesis, blockLog))) {
         awaitLog(log, REFUSAL, 1);
         awaitHeight(follower, 2);

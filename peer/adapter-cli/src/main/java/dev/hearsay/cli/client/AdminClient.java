@@ -2,8 +2,6 @@
 
 package dev.hearsay.cli.client;
 
-import dev.hearsay.application.admin.LedgerInfo;
-import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -11,6 +9,8 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.http.AdminProof;
+import dev.hearsay.peer.admin.LedgerInfo;
+import dev.hearsay.peer.participation.JoinOutcome;
 import dev.hearsay.pki.FailureText;
 import dev.hearsay.pki.TlsName;
 import java.io.IOException;

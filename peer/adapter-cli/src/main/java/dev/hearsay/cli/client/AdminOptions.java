@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.client;
 
-import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.peer.admin.AdminSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;

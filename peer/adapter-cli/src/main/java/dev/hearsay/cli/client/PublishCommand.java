@@ -2,7 +2,6 @@
 
 package dev.hearsay.cli.client;
 
-import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.cli.generate.BlockFiles;
 import dev.hearsay.cli.support.BaseCommand;
@@ -14,6 +13,7 @@ import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.peer.admin.LedgerInfo;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

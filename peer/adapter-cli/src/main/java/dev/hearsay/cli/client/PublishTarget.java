@@ -2,10 +2,10 @@
 
 package dev.hearsay.cli.client;
 
-import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.peer.admin.LedgerInfo;
 import dev.hearsay.platform.Threads;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -2,7 +2,6 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.LocalCertificate;
@@ -16,6 +15,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.peer.admin.HttpAddress;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

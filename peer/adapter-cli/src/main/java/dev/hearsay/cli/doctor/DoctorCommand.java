@@ -3,8 +3,6 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.JdkBugs;
 import dev.hearsay.cli.node.LocalCertificate;
@@ -15,6 +13,8 @@ import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.InstantSource;

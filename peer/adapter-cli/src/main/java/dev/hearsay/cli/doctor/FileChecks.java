@@ -3,7 +3,6 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodePreview;
@@ -18,6 +17,7 @@ import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.peer.NodeEndpoints;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.nio.file.Path;
 import java.time.Duration;

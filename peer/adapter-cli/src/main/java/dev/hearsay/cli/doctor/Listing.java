@@ -2,7 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.peer.NodeEndpoints;
+import dev.hearsay.peer.NodeEndpoints;
 
 /** Whether Fabric's service discovery lists a node, and what follows from that. */
 enum Listing {

@@ -2,11 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.admin.HttpAddress;
-import dev.hearsay.application.admin.HttpSecurity;
-import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.JsonObject;
@@ -23,6 +19,10 @@ import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
+import dev.hearsay.peer.admin.HttpAddress;
+import dev.hearsay.peer.admin.HttpSecurity;
+import dev.hearsay.peer.admin.LedgerInfo;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.time.Duration;
 import java.util.Comparator;

@@ -4,7 +4,6 @@ package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.cli.doctor.PeerDiagnosis.Contact;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -12,6 +11,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.net.BindAddress;
+import dev.hearsay.peer.NodeEndpoints;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

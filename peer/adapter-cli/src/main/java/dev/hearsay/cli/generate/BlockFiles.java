@@ -2,13 +2,13 @@
 
 package dev.hearsay.cli.generate;
 
-import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.peer.admin.LedgerInfo;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;

@@ -2,10 +2,10 @@
 
 package dev.hearsay.cli.inspect;
 
-import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.TextTable;
 import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.peer.history.ChannelProgress.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

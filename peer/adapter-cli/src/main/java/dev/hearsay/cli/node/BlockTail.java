@@ -2,7 +2,6 @@
 
 package dev.hearsay.cli.node;
 
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
@@ -12,6 +11,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.InlineListener;
+import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.cli.node;
 
-import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.peer.NodeEndpoints;
+import dev.hearsay.peer.admin.AdminSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,12 +4,12 @@ package dev.hearsay.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.time.Duration;

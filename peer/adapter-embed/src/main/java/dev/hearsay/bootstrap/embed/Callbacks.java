@@ -3,9 +3,6 @@ package dev.hearsay.bootstrap.embed;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.application.eventloop.ThreadLoop;
-import dev.hearsay.application.ledger.ClosingException;
 import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.RunningNode;
@@ -13,6 +10,9 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.peer.commit.CommitListener;
+import dev.hearsay.peer.eventloop.ThreadLoop;
+import dev.hearsay.peer.follower.ClosingException;
 import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.embed;
 
-import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.CommitService;
@@ -14,6 +12,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.ledger.FabricPrivateDataFormat;
 import dev.hearsay.mvstore.MvTransientStore;
+import dev.hearsay.peer.commit.CommitListener;
+import dev.hearsay.platform.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.embed;
 
-import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.NodeView;
@@ -28,6 +27,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.peer.channel.ChannelManager;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.http.operations;
 
-import dev.hearsay.application.admin.HttpAddress;
-import dev.hearsay.application.admin.HttpSecurity;
+import dev.hearsay.peer.admin.HttpAddress;
+import dev.hearsay.peer.admin.HttpSecurity;
 
 /**
  * The settings of the server for monitoring and log levels.

@@ -4,11 +4,11 @@ package dev.hearsay.http.operations;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
-import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.peer.admin.HttpSecurity;
 import dev.hearsay.pki.PemSslContext;
+import dev.hearsay.wire.der.PemFile;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
 import java.util.List;

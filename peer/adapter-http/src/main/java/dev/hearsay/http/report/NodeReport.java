@@ -2,24 +2,24 @@
 
 package dev.hearsay.http.report;
 
-import dev.hearsay.application.history.ChannelProgress;
-import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.application.operate.ChannelStatus;
-import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
-import dev.hearsay.domain.peer.delivery.DeliveryView;
-import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.EnumText;
+import dev.hearsay.domain.peer.delivery.DeliveryView;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.report.MemberHistory.Decision;
+import dev.hearsay.peer.WorkMeter.Reading;
+import dev.hearsay.peer.history.ChannelProgress;
+import dev.hearsay.peer.history.ChannelProgress.Task;
+import dev.hearsay.peer.operate.ChannelStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

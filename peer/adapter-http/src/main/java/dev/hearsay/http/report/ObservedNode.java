@@ -2,9 +2,9 @@
 
 package dev.hearsay.http.report;
 
-import dev.hearsay.application.operate.ChannelStatus;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.peer.delivery.Stall;
+import dev.hearsay.peer.operate.ChannelStatus;
 import java.util.List;
 import java.util.function.Supplier;
 

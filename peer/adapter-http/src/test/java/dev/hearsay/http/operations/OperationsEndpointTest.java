@@ -5,12 +5,12 @@ package dev.hearsay.http.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.hearsay.application.admin.HttpAddress;
-import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.fixtures.StubbedNode;
+import dev.hearsay.peer.admin.HttpAddress;
+import dev.hearsay.peer.admin.HttpSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,6 +4,7 @@ package dev.hearsay.application.commit;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.peer.NoLedger;
 
 /**
  * The port through which a node opens the {@link Ledger} of each of its channels. The node closes

@@ -2,8 +2,6 @@
 
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.application.commit.ChannelLifecycle;
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
@@ -11,6 +9,8 @@ import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.peer.channel.ChannelLifecycle;
+import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.testkit.lab.load.DeliveryTracker;
 import java.util.Collection;
 import java.util.List;

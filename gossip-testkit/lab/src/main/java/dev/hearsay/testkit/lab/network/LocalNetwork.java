@@ -3,13 +3,8 @@
 package dev.hearsay.testkit.lab.network;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.startup.NodeStartup;
-import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.cli.support.TemporaryDirectory;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.connection.ConnectionSettings;
@@ -24,6 +19,11 @@ import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.NodeObserver;
 import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.peer.channel.ChannelManager;
+import dev.hearsay.peer.delivery.DeliveryClientSettings;
+import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.peer.startup.NodeStartup;
+import dev.hearsay.peer.startup.StartupPlan;
 import dev.hearsay.platform.Threads;
 import dev.hearsay.testkit.lab.load.DeliveryTracker;
 import java.nio.file.Path;

@@ -2,20 +2,20 @@
 
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.application.commit.ChannelLifecycle;
-import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.startup.FullNode;
-import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.http.report.NodeObserver;
 import dev.hearsay.http.report.ObservedNode;
+import dev.hearsay.peer.channel.ChannelLifecycle;
+import dev.hearsay.peer.channel.ChannelManager;
+import dev.hearsay.peer.startup.FullNode;
+import dev.hearsay.peer.startup.NodeStartup;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.startup.NodeStartup;
-import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.peer.commit.CommitListener;
+import dev.hearsay.peer.startup.NodeStartup;
+import dev.hearsay.peer.startup.StartupPlan;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.application.peer.LastBlocks;
 import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.peer.LastBlocks;
 import java.util.List;
 
 /**

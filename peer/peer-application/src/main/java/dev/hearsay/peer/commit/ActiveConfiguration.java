@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.peer.commit;
+
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.peer.configupdate.ConfigDecision;
+import dev.hearsay.domain.peer.configupdate.ConfigUpdateValidator;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.LedgerCrypto;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.peer.commit.ConfigurationPool.SharedBlock;
+import java.util.Optional;
+
+/**
+ * The configuration that is in effect after the last block of a ledger. The next configuration is
+ * validated against this one. Its MSPs are shared with the other channels.
+ */
+final class ActiveConfiguration {
+  private final BlockFormat format;
+  private final ConfigurationPool pool;
+  private volatile ChannelConfig config;
+  private SharedBlock block;
+  private long number;
+
+  private volatile OrderingService orderers;
+
+  ActiveConfiguration(
+      BlockFormat format, ConfigurationPool pool, long number, Bytes block, ChannelConfig config) {
+    this.format = format;
+    this.pool = pool;
+    this.number = number;
+    this.config = pool.share(config);
+    this.block = SharedBlock.of(block, this.config);
+    this.orderers = format.orderingService(block).orElse(OrderingService.NONE);
+  }
+
+  /** Returns another configuration of the same channel. */
+  ActiveConfiguration other(long otherNumber, Bytes containing, ChannelConfig other) {
+    return new ActiveConfiguration(format, pool, otherNumber, containing, other);
+  }
+
+  ChannelConfig config() {
+    return config;
+  }
+
+  /** Returns the number of the block that contains the configuration. */
+  long number() {
+    return number;
+  }
+
+  /** Returns the orderers listed in the configuration. Thread-safe. */
+  OrderingService orderers() {
+    return orderers;
+  }
+
+  /**
+   * Validates the configuration in the next block. Returns empty if the block contains no
+   * configuration, or if its configuration is outdated.
+   */
+  Optional<ConfigDecision> validate(long next, Bytes candidate, MessageCryptoService crypto) {
+    // Ordinary blocks must not pay for putting the configuration block together.
+    if (!BlockNumbers.isBelow(number, next) || format.configTransaction(candidate).isEmpty()) {
+      return Optional.empty();
+    }
+    return new ConfigUpdateValidator(format, LedgerCrypto.of(crypto))
+        .validate(block.bytes(), candidate)
+        .map(this::share);
+  }
+
+  private ConfigDecision share(ConfigDecision decision) {
+    return switch (decision) {
+      case ConfigDecision.Accepted(var next) -> new ConfigDecision.Accepted(pool.share(next));
+      case ConfigDecision.Ignored ignored -> ignored;
+      case ConfigDecision.Refused refused -> refused;
+    };
+  }
+
+  /** Replaces this configuration with the one in a later block. */
+  void replace(long newer, Bytes containing, ChannelConfig next) {
+    number = newer;
+    config = pool.share(next);
+    block = SharedBlock.of(containing, config);
+    orderers = format.orderingService(containing).orElse(OrderingService.NONE);
+  }
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.peer.commit;
+
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.peer.configupdate.ConfigDecision;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.LedgerCrypto;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.peer.follower.ChannelGossip;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Tracks which configuration governs a channel's members and which governs its next block, and
+ * keeps the crypto service informed. The two differ in two cases:
+ *
+ * <ul>
+ *   <li>The join block is newer than the ledger. The join block determines the members, but until
+ *       the ledger has caught up, blocks are verified against the configurations in the ledger.
+ *   <li>The local organization is not a member. The node is then outside the channel, so the crypto
+ *       service does not learn the configuration through the node.
+ * </ul>
+ */
+final class ConfigurationTracker {
+
+  private final BlockFormat format;
+  private MessageCryptoService crypto;
+
+  /** The newest known configuration. Nodes join the channel with this configuration. */
+  private final ActiveConfiguration newest;
+
+  /**
+   * The configuration in effect after the ledger's last block. This is the same object as {@link
+   * #newest} unless the ledger has not yet reached the join block.
+   */
+  private ActiveConfiguration active;
+
+  private volatile boolean isMember;
+
+  ConfigurationTracker(
+      BlockFormat format, MessageCryptoService crypto, ActiveConfiguration joined) {
+    this.format = format;
+    this.crypto = crypto;
+    this.newest = joined;
+    this.active = joined;
+    this.isMember = isMember(joined.config());
+  }
+
+  // ---- Committing a block
+
+  /**
+   * Switches to the newest configuration if the next block has reached the join block.
+   *
+   * @return whether the tracker switched
+   */
+  boolean catchUp(long next) {
+    if (!isBehind() || BlockNumbers.isBelow(next, newest.number())) {
+      return false;
+    }
+    active = newest;
+    configureVerification();
+    return true;
+  }
+
+  /** Validates the configuration in the next block, or returns empty if it has no new one. */
+  Optional<ConfigDecision> validate(long number, Bytes block) {
+    return active.validate(number, block, crypto);
+  }
+
+  /**
+   * Has the node apply a new configuration, or leave the channel if its organization was removed.
+   * If the node does not apply the configuration, it is used only to verify the blocks that follow.
+   *
+   * @throws IllegalArgumentException if the crypto service cannot use the configuration
+   */
+  CompletionStage<Void> apply(ChannelConfig config, ChannelGossip node) {
+    if (!isBehind() && isMember(config)) {
+      return node.join(config);
+    }
+    LedgerCrypto.of(crypto)
+        .verifyPast(config, isBehind() && isMember ? newest.number() : BlockNumbers.HIGHEST);
+    return !isBehind() && isMember ? node.leave() : CompletableFuture.completedStage(null);
+  }
+
+  /** Records a committed block with which a configuration takes effect. */
+  void committed(long number, Bytes block, ChannelConfig config) {
+    active.replace(number, block, config);
+    boolean wasMember = isMember;
+    isMember = isMember(newest.config());
+    if (isMember && !wasMember) {
+      configureVerification();
+    }
+  }
+
+  // ---- Reading configurations from the ledger
+
+  /** Continues with the last configuration that took effect in a ledger of the given height. */
+  void resume(long number, Bytes block, ChannelConfig stored, long height) {
+    if (StoredBlocks.isNewer(stored, newest.config())) {
+      newest.replace(number, block, stored);
+      isMember = isMember(stored);
+    } else if (!BlockNumbers.isBelow(newest.number(), height)) {
+      active = newest.other(number, block, stored);
+    }
+  }
+
+  /** Goes back to the join block, so that {@link #revalidate} checks all later configurations. */
+  void rewind(long number, Bytes block, ChannelConfig joined) {
+    newest.replace(number, block, joined);
+  }
+
+  /**
+   * Validates the stored configuration blocks that come after the active one. Such a block was
+   * backfilled, or marked as invalid because its update was ignored or because the node had joined
+   * with a later configuration.
+   *
+   * @param later the numbers of those blocks, in ascending order
+   * @param endOfHistory the first block number to which the rules for new blocks apply. They are
+   *     stricter than the rules for history
+   * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
+   */
+  void revalidate(
+      List<Long> later, long endOfHistory, Ledger ledger, Consumer<CommitWarning> warnings) {
+    for (long number : later) {
+      if (adopt(number, endOfHistory, ledger).orElse(null) instanceof ConfigDecision.Refused) {
+        // The hash chain does not cover the references between configuration blocks, so a peer may
+        // have hidden one. Look at every block instead.
+        for (long next = BlockNumbers.higher(ledger.first(), active.number() + 1);
+            BlockNumbers.isBelow(next, number + 1);
+            next++) {
+          if (adopt(next, endOfHistory, ledger).orElse(null)
+              instanceof ConfigDecision.Refused(String reason)) {
+            warnings.accept(new CommitWarning.Ignored(next, reason));
+          }
+        }
+      }
+    }
+    isMember = isMember(newest.config());
+    configureVerification();
+  }
+
+  /** Validates a stored block's configuration, if it has one, and adopts it if it is valid. */
+  private Optional<ConfigDecision> adopt(long number, long endOfHistory, Ledger ledger) {
+    Optional<Bytes> stored =
+        ledger.read(number).filter(block -> format.configTransaction(block).isPresent());
+    return stored.flatMap(block -> {
+      boolean isHistory = BlockNumbers.isBelow(number, endOfHistory);
+      LedgerCrypto.of(crypto)
+          .verifyPast(active.config(), isHistory ? newest.number() : BlockNumbers.HIGHEST);
+      Optional<ConfigDecision> decision = validate(number, block);
+      decision
+          .flatMap(ConfigDecision::adopted)
+          .ifPresent(config -> active.replace(number, block, config));
+      return decision;
+    });
+  }
+
+  // ---- The crypto service
+
+  /** Replaces the crypto service. Call {@link #revalidate} afterward. */
+  void use(MessageCryptoService replacement) {
+    crypto = replacement;
+  }
+
+  /** Tells the crypto service which configuration to verify the next blocks with. */
+  private void configureVerification() {
+    if (!isMember) {
+      LedgerCrypto.of(crypto).verifyPast(active.config(), BlockNumbers.HIGHEST);
+    } else if (isBehind()) {
+      LedgerCrypto.of(crypto).verifyPast(active.config(), newest.number());
+    } else {
+      release();
+    }
+  }
+
+  /** Makes the crypto service forget the configuration that this tracker gave it. */
+  void release() {
+    LedgerCrypto.of(crypto).verifyPresent(newest.config().channel());
+  }
+
+  // ---- State
+
+  private boolean isBehind() {
+    return active != newest;
+  }
+
+  /** Returns the newest known configuration. */
+  ActiveConfiguration newest() {
+    return newest;
+  }
+
+  /** Returns the number of the block whose configuration is in effect after the last block. */
+  long activeNumber() {
+    return active.number();
+  }
+
+  /** Returns whether the newest configuration lists the local organization. Thread-safe. */
+  boolean isMember() {
+    return isMember;
+  }
+
+  boolean isMember(ChannelConfig config) {
+    OrgId org = crypto.self().org();
+    return config.applicationOrgs().stream().anyMatch(member -> member.org().equals(org));
+  }
+}
