@@ -52,7 +52,7 @@ class DocumentationReferencesTest {
       "identity, identities §",
       "pull, dissemination §",
       "channel, channels §",
-      "election, state transfer §"
+      "peer/election, state transfer §"
     })
     void protocolPackageCitesItsPageAndLinksItsDepartures(String name, String citation) {
       String directory = "src/main/java/dev/hearsay/domain/" + name + "/";

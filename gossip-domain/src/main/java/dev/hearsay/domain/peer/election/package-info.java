@@ -9,7 +9,7 @@
  * <p>Departures from Fabric:
  *
  * <ul>
- *   <li>Succession, answers to proposals, and standbys: {@code docs/differences.md#blocks}
+ *   <li>Succession, answers to proposals, and standbys: {@code docs/differences.md#leader-election}
  *   <li>The resignation message: {@code docs/protocol/extensions.md#resignation}
  * </ul>
  */

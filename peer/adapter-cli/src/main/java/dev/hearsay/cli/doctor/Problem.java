@@ -79,7 +79,7 @@ enum Problem {
           + " its role to the Readers policy. For `BAD_REQUEST`, correct the machine's clock and"
           + " make sure that no proxy terminates TLS. For `NOT_FOUND`, use orderers that serve this"
           + " channel. If the orderers have lost blocks that the node has, see \"Restored or"
-          + " re-created channels\" in the operations guide."),
+          + " re-created channels\" in the troubleshooting guide."),
   BLOCKS_REJECTED(
       "The node rejects every block from the orderers, so its ledger stalls.",
       "Start the node with the latest configuration block, which you can download by number with"
@@ -90,7 +90,7 @@ enum Problem {
           + " have the old blocks, in every organization, or they will spread those blocks again."
           + " Move each node's block log aside, and roll back or rejoin each Fabric peer. Then"
           + " start the nodes with a join block from the current orderers. See \"Restored or"
-          + " re-created channels\" in the operations guide."),
+          + " re-created channels\" in the troubleshooting guide."),
   JOIN_BLOCK_UNUSABLE(
       "The node does not use this block, so it may be missing a channel.",
       "Replace the file with the channel's genesis block or latest configuration block, or remove"
