@@ -2,7 +2,6 @@
 package dev.hearsay.peer.history;
 
 import dev.hearsay.peer.eventloop.LoopScope;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -19,12 +18,12 @@ final class AuditPacer {
 
   private final SignatureAudit audit;
   private final LedgerStart start;
+  private final HistoryDisk disk;
   private final LoopScope loop;
   private final Runnable onRejection;
   private final Runnable afterBatch;
 
   private BooleanSupplier mayAudit = () -> true;
-  private boolean hasFetcher;
 
   /** Whether {@link #run} is about to be called, so that it is not queued twice. */
   private boolean isScheduled;
@@ -34,26 +33,21 @@ final class AuditPacer {
   AuditPacer(
       SignatureAudit audit,
       LedgerStart start,
+      HistoryDisk disk,
       LoopScope loop,
       Runnable onRejection,
       Runnable afterBatch) {
     this.audit = audit;
     this.start = start;
+    this.disk = disk;
     this.loop = loop;
     this.onRejection = onRejection;
     this.afterBatch = afterBatch;
   }
 
-  /**
-   * Called once, before the first batch.
-   *
-   * @param mayAudit asked before each batch
-   * @param hasFetcher whether a fetcher clears the disk problem before its attempts. Otherwise,
-   *     each batch does
-   */
-  void configure(BooleanSupplier mayAudit, boolean hasFetcher) {
-    this.mayAudit = mayAudit;
-    this.hasFetcher = hasFetcher;
+  /** Sets the condition that is checked before each batch. */
+  void auditOnlyIf(BooleanSupplier condition) {
+    mayAudit = condition;
   }
 
   /** Schedules a batch, unless one is scheduled already. */
@@ -71,8 +65,9 @@ final class AuditPacer {
 
   private void run() {
     boolean hadRejected = audit.failure().isPresent();
-    isUnfinished = auditBatch();
-    isScheduled = isUnfinished && start.diskProblem() == null;
+    isUnfinished = false;
+    disk.attempt(HistoryDisk.Activity.AUDIT, this::auditBatch);
+    isScheduled = isUnfinished && disk.problem().isEmpty();
     if (isScheduled) {
       loop.after(PAUSE_BETWEEN_BATCHES, this::run);
     }
@@ -82,29 +77,18 @@ final class AuditPacer {
     afterBatch.run();
   }
 
-  /** Audits some blocks, and returns whether it has left work behind. */
-  private boolean auditBatch() {
-    boolean hasMore = false;
-    try {
-      start.refresh();
-      if (!hasFetcher) {
-        start.setDiskProblem(null);
-      }
-      boolean isComplete = start.isComplete();
-      hasMore = mayAudit.getAsBoolean();
-      int bytes = 0;
-      for (int i = 0; hasMore && i < MAX_BATCH_BLOCKS && bytes < MAX_BATCH_BYTES; i++) {
-        int size = audit.step(start.first(), isComplete);
-        hasMore = size > 0;
-        bytes += size;
-      }
-      audit.save();
-      if (audit.lacksVerifier()) {
-        start.setDiskProblem("the crypto adapter has no verifier for backfilled blocks");
-      }
-    } catch (UncheckedIOException failure) {
-      start.diskFailed(failure);
+  private void auditBatch() {
+    boolean isComplete = start.isComplete();
+    isUnfinished = mayAudit.getAsBoolean();
+    int bytes = 0;
+    for (int i = 0; isUnfinished && i < MAX_BATCH_BLOCKS && bytes < MAX_BATCH_BYTES; i++) {
+      int size = audit.step(start.first(), isComplete);
+      isUnfinished = size > 0;
+      bytes += size;
     }
-    return hasMore;
+    audit.save();
+    if (audit.lacksVerifier()) {
+      disk.failed("the crypto adapter has no verifier for backfilled blocks");
+    }
   }
 }

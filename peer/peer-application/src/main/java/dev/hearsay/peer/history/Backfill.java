@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * does not stop, because the peers may be lying about their heights.
  *
  * <p>This class decides what to fetch and what to accept. {@link LedgerStart} knows where the
- * ledger begins, {@link AuditPacer} runs the audit, {@link BlockSuppliers} knows whom to blame, and
- * {@link BackfillReporter} reports the progress.
+ * ledger begins, {@link HistoryDisk} whether the disk works, {@link AuditPacer} runs the audit,
+ * {@link BlockSuppliers} knows whom to blame, and {@link BackfillReporter} reports the progress.
  *
  * <p>Confined to its loop, except for {@link #status}.
  */
@@ -79,6 +79,7 @@ public final class Backfill implements FetchTarget {
   private final SignatureAudit audit;
   private final HistoryPorts ports;
   private final LedgerStart start;
+  private final HistoryDisk disk;
   private final AuditPacer pacer;
   private final BlockSuppliers suppliers = new BlockSuppliers();
   private final BackfillReporter reporter;
@@ -103,7 +104,8 @@ public final class Backfill implements FetchTarget {
     this.audit = new SignatureAudit(ledger, verified, format, ports);
     this.ports = ports;
     this.start = new LedgerStart(ledger, audit, ports.crypto());
-    this.pacer = new AuditPacer(audit, start, ports.loop(), this::startRepair, this::report);
+    this.disk = new HistoryDisk(start);
+    this.pacer = new AuditPacer(audit, start, disk, ports.loop(), this::startRepair, this::report);
     this.reporter = new BackfillReporter(ledger, start, verified, audit, progress, ports);
   }
 
@@ -121,7 +123,10 @@ public final class Backfill implements FetchTarget {
         fetcher =
             new BatchFetcher(
                 this, sources.inOrder(sources::peersAbove, usesOrderers), permits, ports));
-    pacer.configure(mayAudit, fetcher != null);
+    if (fetcher != null) {
+      disk.useFetcher();
+    }
+    pacer.auditOnlyIf(mayAudit);
     wake();
   }
 
@@ -145,7 +150,7 @@ public final class Backfill implements FetchTarget {
   }
 
   private void report() {
-    reporter.report(fetcher != null, pacer.isUnfinished());
+    reporter.report(fetcher != null, pacer.isUnfinished(), disk.problem());
   }
 
   // ---- Repairing
@@ -171,13 +176,7 @@ public final class Backfill implements FetchTarget {
 
   @Override
   public boolean prepare() {
-    try {
-      start.refresh();
-      start.setDiskProblem(null);
-      useLocalBlocks();
-    } catch (UncheckedIOException failure) {
-      start.diskFailed(failure);
-    }
+    disk.attempt(HistoryDisk.Activity.FETCHING, this::useLocalBlocks);
     pacer.wake();
     report();
     batchNanos = ports.now().elapsedNanos();
@@ -235,7 +234,7 @@ public final class Backfill implements FetchTarget {
       BlockLink link = ports.crypto().linkOf(block);
       return isRepairing() ? replace(number, block, link) : prepend(number, block, link, source);
     } catch (UncheckedIOException failure) {
-      start.diskFailed(failure);
+      disk.failed(failure);
       return new Verdict.Dropped();
     }
   }
@@ -282,7 +281,7 @@ public final class Backfill implements FetchTarget {
       return new Verdict.Rejected(Rejection.BAD_BLOCK, problem.get());
     }
     if (!ledger.replace(number, block)) {
-      start.setDiskProblem(
+      disk.failed(
           "the ledger cannot replace a block that has invalid signatures, because"
               + " BackfillableLedger.replace returned false");
       return new Verdict.Dropped();
@@ -299,7 +298,7 @@ public final class Backfill implements FetchTarget {
   public Duration finished(BatchResult result) {
     reporter.fetched(result);
     report();
-    if (start.diskProblem() != null || start.isLedgerEmpty()) {
+    if (disk.problem().isPresent() || start.isLedgerEmpty()) {
       return PAUSE_AFTER_DISK_FAILURE; // Fetched blocks could be neither checked nor stored.
     }
     boolean isBehind = isBelow(state.height(), ports.gossip().advertisedHeight());

@@ -8,6 +8,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.history.ChannelProgress.Task;
+import java.util.Optional;
 
 /**
  * Tells operators how far backfilling has come, through the status, the metrics, the {@link
@@ -59,16 +60,15 @@ final class BackfillReporter {
     }
   }
 
-  void report(boolean hasFetcher, boolean isAuditUnfinished) {
+  void report(boolean hasFetcher, boolean isAuditUnfinished, Optional<String> diskProblem) {
     long remaining = hasFetcher ? remaining() : 0;
     if (remaining == 0) {
       lastResult = BatchResult.NONE;
     }
-    String diskProblem = start.diskProblem();
     status =
-        diskProblem == null || remaining == 0
+        diskProblem.isEmpty() || remaining == 0
             ? new BackfillStatus(remaining, lastResult.source(), lastResult.problem())
-            : new BackfillStatus(remaining, "", diskProblem);
+            : new BackfillStatus(remaining, "", diskProblem.get());
     ports.metrics().on(new GossipEvent.Backfilling(ports.gossip().channel(), remaining));
     reportProgress(hasFetcher, isAuditUnfinished);
     log.report(status, ports.now());

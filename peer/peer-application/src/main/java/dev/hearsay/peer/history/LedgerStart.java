@@ -5,13 +5,11 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The first block of a ledger that is being backfilled, which is where fetching continues and the
- * audit ends. Both of them also record here whether the disk is failing, because a failed write can
- * change the first block. Confined to the loop of old blocks.
+ * audit ends. Confined to the loop of old blocks.
  */
 final class LedgerStart {
 
@@ -24,8 +22,6 @@ final class LedgerStart {
   /** The hashes in the first block, or null if they have to be read from the ledger. */
   private @Nullable BlockLink firstLink;
 
-  private @Nullable String diskProblem;
-
   LedgerStart(BackfillableLedger ledger, SignatureAudit audit, MessageCryptoService crypto) {
     this.ledger = ledger;
     this.audit = audit;
@@ -33,9 +29,9 @@ final class LedgerStart {
   }
 
   /** Reads the first block again if a skip or a failed write may have changed it. */
-  void refresh() {
+  void refresh(boolean afterFailure) {
     long stored = ledger.first();
-    if (stored != first || diskProblem != null) {
+    if (stored != first || afterFailure) {
       first = stored;
       firstLink = null;
     }
@@ -79,20 +75,5 @@ final class LedgerStart {
     boolean lacksPreviousHash =
         firstLink != null && (firstLink.hasZerosAsPrevious() || !firstLink.isKnown());
     return first == 0 || (first == 1 && lacksPreviousHash);
-  }
-
-  void diskFailed(UncheckedIOException failure) {
-    String message = failure.getMessage();
-    diskProblem = message == null || message.isEmpty() ? failure.toString() : message;
-  }
-
-  /** Records a problem, or clears it before the next attempt if {@code problem} is null. */
-  void setDiskProblem(@Nullable String problem) {
-    diskProblem = problem;
-  }
-
-  /** Returns why the ledger could not be read or written, or null. */
-  @Nullable String diskProblem() {
-    return diskProblem;
   }
 }
