@@ -217,7 +217,7 @@ enum Bug {
 
   /** Blocks are never forced. */
   BLOCKS_NOT_FORCED(
-      "peer.commit.Committer$Attachment", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT),
+      "peer.commit.BlockJudge", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT),
 
   /** A channel stays suspended after its disk has been freed. */
   NOT_RESUMED_AFTER_FULL_DISK(

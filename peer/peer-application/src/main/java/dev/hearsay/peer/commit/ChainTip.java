@@ -4,6 +4,7 @@ package dev.hearsay.peer.commit;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -42,8 +43,16 @@ final class ChainTip {
     return namedConfig;
   }
 
-  void moveTo(Position next) {
-    position = next;
+  /**
+   * Takes the active configuration as the last one, because the ledger has reached the join block.
+   */
+  void adoptActiveConfiguration() {
+    position = new Position(position.height(), position.lastHash(), configurations.activeNumber());
+  }
+
+  /** Moves to a stored configuration block. */
+  void resumeAfterConfiguration(Bytes block, long number, MessageCryptoService crypto) {
+    position = blocks.positionAfter(block, number, crypto);
   }
 
   /** Moves to the last block of a ledger, if the ledger has any blocks. */
@@ -59,11 +68,13 @@ final class ChainTip {
   }
 
   /**
-   * Records which configuration block a committed block refers to.
+   * Moves to a new block, and records which configuration block it refers to.
    *
    * @return a warning if that configuration is missing, and has not been reported before
    */
-  Optional<CommitWarning> recordNamedConfig(BlockSummary block) {
+  Optional<CommitWarning> append(BlockSummary block, Bytes hash, boolean isConfigBlock) {
+    long lastConfig = isConfigBlock ? block.number() : position.lastConfig();
+    position = new Position(block.number() + 1, hash, lastConfig);
     namedConfig = block.lastConfiguration();
     if (!isNamedConfigMissing() || namedConfig == reportedMissing) {
       return Optional.empty();

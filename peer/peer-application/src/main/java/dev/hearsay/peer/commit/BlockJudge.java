@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.peer.commit;
+
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.RequiredBlocks;
+import dev.hearsay.domain.channel.ChannelView;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.peer.configupdate.ConfigDecision;
+import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.peer.follower.ChannelGossip;
+import dev.hearsay.peer.follower.CommitTarget;
+import dev.hearsay.peer.follower.RefusedBlockException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges each block that one node supplies, and appends the accepted ones to the ledger. A block
+ * must continue the chain, and its signatures must be valid under the configuration in effect. A
+ * new configuration takes effect before its block is appended. Confined to the channel's loop.
+ */
+final class BlockJudge implements CommitTarget {
+  private final ChannelId channel;
+  private final JoinPoint join;
+  private final ChannelStorage storage;
+  private final Ledger ledger;
+  private final StoredBlocks blocks;
+  private final ConfigurationTracker configurations;
+  private final ChainTip tip;
+  private final GapRules gaps;
+  private final LedgerWriter writer;
+  private final ChannelMemory memory;
+  private final Consumer<CommitWarning> warnings;
+  private final ChannelGossip node;
+  private final MessageCryptoService crypto;
+  private final List<CommitListener> listeners;
+
+  /** Blocks below this number may have been verified before the last configuration update. */
+  private long staleBelow;
+
+  /** The number of the last discarded block, whose valid version peers may have, or 0. */
+  private long discarded;
+
+  /** The parts of a channel that remain when its node is replaced. */
+  record Channel(
+      JoinPoint join,
+      ChannelStorage storage,
+      StoredBlocks blocks,
+      ConfigurationTracker configurations,
+      ChainTip tip,
+      GapRules gaps,
+      LedgerWriter writer,
+      ChannelMemory memory,
+      Consumer<CommitWarning> warnings) {}
+
+  BlockJudge(
+      Channel open,
+      ChannelGossip node,
+      MessageCryptoService crypto,
+      List<CommitListener> listeners) {
+    this.channel = open.join().block().channel();
+    this.join = open.join();
+    this.storage = open.storage();
+    this.ledger = storage.ledger();
+    this.blocks = open.blocks();
+    this.configurations = open.configurations();
+    this.tip = open.tip();
+    this.gaps = open.gaps();
+    this.writer = open.writer();
+    this.memory = open.memory();
+    this.warnings = open.warnings();
+    this.node = node;
+    this.crypto = crypto;
+    this.listeners = List.copyOf(listeners);
+  }
+
+  @Override
+  public long height() {
+    return tip.position().height();
+  }
+
+  @Override
+  public Bytes lastHash() {
+    return tip.position().lastHash();
+  }
+
+  @Override
+  public Optional<Bytes> read(long number) {
+    return storage.verified().read(number);
+  }
+
+  @Override
+  public boolean maySkipTo(long number, Bytes block) {
+    boolean awaitsValidCopy = !storage.isStored() && height() == discarded;
+    return !awaitsValidCopy && gaps.maySkipTo(number, block, crypto);
+  }
+
+  @Override
+  public RequiredBlocks required(Optional<Bytes> afterGap) {
+    return gaps.required(afterGap);
+  }
+
+  /** {@inheritDoc} The node must already have verified the block's signatures. */
+  @Override
+  public Preparation prepare(long number, Bytes block) {
+    BlockLink link = crypto.linkOf(block);
+    Optional<String> problem = problemWith(number, block, link);
+    if (problem.isPresent()) {
+      discarded = number;
+      return new Discarded("block %s: %s".formatted(Long.toUnsignedString(number), problem.get()));
+    }
+    if (number == join.number() && !link.equals(join.link())) {
+      SetupException fork =
+          new ForeignChainException(join.block(), ledger, number, "does not match");
+      throw new RefusedBlockException(String.valueOf(fork.getMessage()));
+    }
+    if (configurations.catchUp(number)) {
+      tip.adoptActiveConfiguration();
+      markStale();
+    }
+    Optional<ConfigDecision> decision = configurations.validate(number, block);
+    if (decision.isPresent() && decision.get().adopted().isEmpty()) {
+      requirePreviousConfiguration(number, block);
+    }
+    Optional<ChannelConfig> config = decision.flatMap(found -> accepted(number, found));
+    Runnable append = () -> commit(number, block, link, decision.isPresent(), config);
+    return config.isEmpty() ? new Ready(append) : new Pending(apply(number, config.get()), append);
+  }
+
+  private Optional<String> problemWith(long number, Bytes block, BlockLink link) {
+    if (number != height()) {
+      return number == join.number() ? Optional.empty() : staleSignatures(number, block);
+    }
+    return link.follows(number, lastHash())
+        ? staleSignatures(number, block)
+        : Optional.of("its previous hash does not match the ledger's last block");
+  }
+
+  private Optional<String> staleSignatures(long number, Bytes block) {
+    return isBelow(number, staleBelow)
+            && crypto.verifyBlock(channel, number, block)
+                instanceof BlockVerdict.Refused(var detail)
+        ? Optional.of(detail)
+        : Optional.empty();
+  }
+
+  private void markStale() {
+    staleBelow =
+        higher(staleBelow, node.view().channel(channel).map(ChannelView::provenHeight).orElse(0L));
+  }
+
+  private CompletionStage<Void> apply(long number, ChannelConfig config) {
+    Optional<String> problem =
+        StoredBlocks.isNewer(config, configurations.newest().config())
+            ? reserve(config)
+            : Optional.empty();
+    if (problem.isPresent()) {
+      return leave(refusal(number, problem.get()));
+    }
+    markStale();
+    try {
+      return configurations
+          .apply(config, node)
+          .exceptionally(failure -> {
+            cancelReservation();
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause != null && cause.getCause() instanceof AdapterException adapter) {
+              throw adapter; // A stalled channel would keep serving under the old configuration.
+            }
+            throw cause instanceof IllegalArgumentException
+                ? refusal(number, cause.getMessage())
+                : new CompletionException(cause);
+          });
+    } catch (IllegalArgumentException unusable) {
+      cancelReservation();
+      throw refusal(number, unusable.getMessage());
+    }
+  }
+
+  /** Fails once the node has left, because it must not serve under the old configuration. */
+  private CompletionStage<Void> leave(RefusedBlockException reason) {
+    // Leaving fails if the node is not in the channel, which is the desired state.
+    return node.leave()
+        .exceptionally(gone -> null)
+        .thenCompose(left -> CompletableFuture.failedStage(reason));
+  }
+
+  /**
+   * Appends a block, which may not be durable until the next call to {@link #force}.
+   *
+   * @param config the configuration that takes effect with the block, if any
+   * @throws LedgerWriteException if the ledger cannot store the block; see {@link
+   *     Committer#recover}
+   */
+  private void commit(
+      long number,
+      Bytes block,
+      BlockLink link,
+      boolean isConfigBlock,
+      Optional<ChannelConfig> config) {
+    BlockSummary summary = blocks.summary(block);
+    BlockRange skipped = new BlockRange(height(), number);
+    boolean wasMember = configurations.isMember();
+    config.ifPresent(next -> {
+      configurations.committed(number, block, next);
+      markStale();
+    });
+    if (storage.isStored() && number != ledger.height()) {
+      storage.verified().restartAt(number);
+    }
+    Optional<CommitWarning> missing = tip.append(summary, link.hash(), isConfigBlock);
+    if (wasMember && !configurations.isMember()) {
+      warnings.accept(new CommitWarning.Removed(number, crypto.self().org()));
+    }
+    missing.ifPresent(warnings);
+    writer.announce(
+        number, () -> listeners.forEach(listener -> announce(listener, skipped, block)));
+    boolean configures = configurations.activeNumber() == number;
+    boolean isOutdated = isBelow(number, configurations.activeNumber());
+    writer.append(
+        number,
+        isOutdated || (isConfigBlock && !configures)
+            ? () -> ledger.appendInvalidConfiguration(number, block)
+            : () -> ledger.append(number, block, configures),
+        () -> listeners.forEach(each -> each.committed(summary, link.hash(), block.length())));
+  }
+
+  private void announce(CommitListener listener, BlockRange before, Bytes block) {
+    if (before.from() != before.to()) {
+      listener.skipped(channel, before);
+    }
+    listener.committing(channel, before.to(), block);
+  }
+
+  @Override
+  public void force() {
+    writer.force();
+  }
+
+  private Optional<String> reserve(ChannelConfig newest) {
+    return memory.reserve(join.block().config(), newest);
+  }
+
+  /** Releases a configuration that has not taken effect. */
+  private void cancelReservation() {
+    memory.revert(join.block().config(), configurations.newest().config());
+  }
+
+  private Optional<ChannelConfig> accepted(long number, ConfigDecision decision) {
+    switch (decision) {
+      case ConfigDecision.Accepted ignored -> {}
+      case ConfigDecision.Ignored(String reason) ->
+          warnings.accept(new CommitWarning.Ignored(number, reason));
+      case ConfigDecision.Refused(String reason) -> throw refusal(number, reason);
+    }
+    return decision.adopted();
+  }
+
+  /**
+   * Stops at an update that cannot be judged because a stored ledger has skipped the previous one.
+   */
+  private void requirePreviousConfiguration(long number, Bytes block) {
+
+    if (gaps.lacksConfigurationFor(block) && tip.isNamedConfigMissing()) {
+      throw refusal(
+          number,
+          "the node has missed the configuration in block %1$s; download that block with 'peer channel fetch %1$s' and use it as the join block"
+              .formatted(Long.toUnsignedString(tip.namedConfig())));
+    }
+  }
+
+  private RefusedBlockException refusal(long number, @Nullable String reason) {
+    return new RefusedBlockException(
+        "block %s of channel '%s' has a configuration that was rejected: %s"
+            .formatted(Long.toUnsignedString(number), channel, reason));
+  }
+}
