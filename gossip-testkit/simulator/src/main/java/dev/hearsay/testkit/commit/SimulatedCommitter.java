@@ -339,7 +339,8 @@ public final class SimulatedCommitter {
 
   /** Returns whether the node is running and fetches this channel's blocks as a leader. */
   public boolean isLeader() {
-    return node.isRunning() && channel().flatMap(ChannelLifecycle::delivery).isPresent();
+    return node.isRunning()
+        && channel().flatMap(joined -> joined.snapshot().delivery()).isPresent();
   }
 
   /** Returns whether the node is a leader whose orderer hangs. */
@@ -349,7 +350,7 @@ public final class SimulatedCommitter {
 
   private Optional<Endpoint> leadersOrderer() {
     return channel()
-        .flatMap(ChannelLifecycle::delivery)
+        .flatMap(joined -> joined.snapshot().delivery())
         .map(DeliveryView::orderer)
         .filter(orderer -> !orderer.isNone());
   }
@@ -376,7 +377,7 @@ public final class SimulatedCommitter {
     return process != null
         && node.isResponsive()
         && !hasFailed()
-        && process.lifecycle.isAdmitted()
+        && process.lifecycle.snapshot().isAdmitted()
         && Stream.concat(slowForces.stream(), slowConsumers.stream())
             .allMatch(fault -> fault.end().compareTo(simulation.elapsed()) < 0);
   }
@@ -387,7 +388,7 @@ public final class SimulatedCommitter {
 
   /** Returns whether a failed write or a rejected block has interrupted the channel. */
   public boolean hasFailed() {
-    return channel().flatMap(ChannelLifecycle::failure).isPresent();
+    return channel().flatMap(joined -> joined.snapshot().failure()).isPresent();
   }
 
   /** Returns whether the process, and this channel's disk and consumer, are ready for a block. */
@@ -604,7 +605,7 @@ public final class SimulatedCommitter {
     }
 
     private boolean isRefused() {
-      return lifecycle.failure().orElse(null) instanceof RefusedBlockException;
+      return lifecycle.snapshot().failure().orElse(null) instanceof RefusedBlockException;
     }
 
     @Override
@@ -618,7 +619,7 @@ public final class SimulatedCommitter {
 
     @Override
     public CompletionStage<Void> leave() {
-      return lifecycle.failure().isPresent()
+      return lifecycle.snapshot().failure().isPresent()
           ? super.leave()
           : change(CommitEvent.LEFT, super::leave);
     }

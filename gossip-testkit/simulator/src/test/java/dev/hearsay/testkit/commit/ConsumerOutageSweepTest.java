@@ -283,6 +283,6 @@ final class ConsumerOutageSweepTest {
   }
 
   private String waiting() {
-    return reader.channel().orElseThrow().waiting();
+    return reader.channel().orElseThrow().snapshot().waiting();
   }
 }

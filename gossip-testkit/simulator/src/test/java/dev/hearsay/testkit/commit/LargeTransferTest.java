@@ -155,7 +155,7 @@ final class LargeTransferTest {
     simulation.run(Duration.ofSeconds(50));
 
     assertThat(peers.getLast().disk().height()).isOne();
-    assertThat(peers.getLast().channel().orElseThrow().waiting()).isEmpty();
+    assertThat(peers.getLast().channel().orElseThrow().snapshot().waiting()).isEmpty();
     assertThat(largeSenders).isEmpty();
   }
 

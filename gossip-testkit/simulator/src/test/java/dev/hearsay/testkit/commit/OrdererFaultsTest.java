@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
-import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +45,7 @@ final class OrdererFaultsTest {
   }
 
   private DeliveryView delivery() {
-    return leader.channel().flatMap(ChannelLifecycle::delivery).orElseThrow();
+    return leader.channel().flatMap(joined -> joined.snapshot().delivery()).orElseThrow();
   }
 
   @ParameterizedTest

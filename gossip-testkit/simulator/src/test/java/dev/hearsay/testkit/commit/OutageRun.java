@@ -8,7 +8,6 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
-import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.OrdererOverride;
@@ -198,6 +197,6 @@ final class OutageRun {
   }
 
   private Optional<DeliveryView> delivery() {
-    return leader.channel().flatMap(ChannelLifecycle::delivery);
+    return leader.channel().flatMap(joined -> joined.snapshot().delivery());
   }
 }

@@ -53,7 +53,7 @@ final class TrustTest {
     network.simulation.run(LONGER_THAN_ANY_TIMEOUT);
     assertThat(follower.disk().height()).isEqualTo(11);
     assertThat(provenHeight()).isEqualTo(11);
-    assertThat(channelOf(follower).waiting()).isEmpty();
+    assertThat(channelOf(follower).snapshot().waiting()).isEmpty();
 
     network.order(1, 10);
     assertThat(network.awaitWholeChain(follower)).isLessThan(Duration.ofSeconds(1));
@@ -65,21 +65,22 @@ final class TrustTest {
     network.serve(leader, number -> number == 11 ? Optional.of(forgery) : Optional.empty());
     leader.node().command(new Command.UpdateLedgerHeight(network.chain.channel(), 12));
 
-    network.await(() -> !channelOf(follower).waiting().isEmpty());
-    assertThat(channelOf(follower).waiting())
+    network.await(() -> !channelOf(follower).snapshot().waiting().isEmpty());
+    assertThat(channelOf(follower).snapshot().waiting())
         .startsWith("block 11 was rejected because its previous hash")
         .doesNotContain("has not arrived", "heap");
 
     network.order(1, 10);
     network.awaitWholeChain(follower);
-    network.await(() -> channelOf(follower).waiting().isEmpty());
+    network.await(() -> channelOf(follower).snapshot().waiting().isEmpty());
   }
 
   @Test
   void unsignedConfigurationAboveAGapNeverTakesEffect() {
     publishForgery(12, true);
     network.simulation.run(Duration.ofMinutes(1));
-    assertThat(channelOf(follower).waiting()).contains("block 11", "hearsay channel join");
+    assertThat(channelOf(follower).snapshot().waiting())
+        .contains("block 11", "hearsay channel join");
 
     network.order(3, 10);
 
@@ -94,9 +95,9 @@ final class TrustTest {
   void updateWithoutAdministratorsStopsTheChannel() {
     network.order(Kind.UNAUTHORIZED_UPDATE, Kind.TRANSACTIONS);
 
-    network.await(() -> channelOf(follower).failure().isPresent());
+    network.await(() -> channelOf(follower).snapshot().failure().isPresent());
 
-    assertThat(channelOf(follower).failure().orElseThrow())
+    assertThat(channelOf(follower).snapshot().failure().orElseThrow())
         .hasMessageContaining("/Channel/Application/Admins");
     assertThat(follower.disk().height()).isEqualTo(11);
   }
@@ -117,7 +118,7 @@ final class TrustTest {
     fallBehind(follower);
     network.simulation.run(LONGER_THAN_ANY_TIMEOUT);
     assertThat(follower.disk().height()).isEqualTo(11);
-    assertThat(channelOf(follower).waiting()).contains("block 11");
+    assertThat(channelOf(follower).snapshot().waiting()).contains("block 11");
 
     follower.node().kill();
     follower.fetchJoinBlock();
@@ -145,12 +146,14 @@ final class TrustTest {
             .toList();
     network.simulation.run(Duration.ofMinutes(1));
     List<SimulatedCommitter> leaders =
-        candidates.stream().filter(each -> channelOf(each).delivery().isPresent()).toList();
+        candidates.stream()
+            .filter(each -> channelOf(each).snapshot().delivery().isPresent())
+            .toList();
     assertThat(leaders).hasSize(1);
 
     leaders.getFirst().node().kill();
 
     SimulatedCommitter other = candidates.get(1 - candidates.indexOf(leaders.getFirst()));
-    network.await(() -> channelOf(other).delivery().isPresent());
+    network.await(() -> channelOf(other).snapshot().delivery().isPresent());
   }
 }

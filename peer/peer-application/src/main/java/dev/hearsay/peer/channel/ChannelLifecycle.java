@@ -8,30 +8,26 @@ import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
+import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.WorkMeter.Reading;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.peer.commit.LedgerWriteException;
-import dev.hearsay.peer.delivery.ChannelDelivery;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.eventloop.EventLoop;
 import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.peer.eventloop.ObservedLoop;
 import dev.hearsay.peer.follower.ChannelGossip;
 import dev.hearsay.peer.follower.Follower;
 import dev.hearsay.peer.follower.RefusedBlockException;
-import dev.hearsay.peer.history.Backfill;
 import dev.hearsay.peer.history.BackfillStatus;
 import dev.hearsay.peer.history.BatchMemory;
-import dev.hearsay.peer.history.CatchUp;
 import dev.hearsay.peer.history.ChannelProgress.Task;
-import dev.hearsay.peer.history.OrdererHeight;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +62,7 @@ import org.slf4j.LoggerFactory;
  * optional}, which is the default for {@code hearsay node}. Otherwise, a full disk stops the node.
  *
  * <p>Thread-safe and never blocks: all changes run on the channel's loop. Backfilling has a second
- * loop, so that old blocks never delay new ones.
+ * loop, so that old blocks never delay new ones. Other threads read the {@link ChannelSnapshot}.
  */
 @InternalApi
 public final class ChannelLifecycle {
@@ -134,6 +130,8 @@ public final class ChannelLifecycle {
   /** The latest run, which still reports its status after it has ended. */
   private volatile @Nullable ChannelRun run;
 
+  private volatile ChannelSnapshot snapshot;
+
   /**
    * Creates a detached channel.
    *
@@ -147,10 +145,11 @@ public final class ChannelLifecycle {
       Consumer<Throwable> onFatal) {
     this.start = start;
     this.committer = committer;
-    this.loop = loop;
+    this.loop = new ObservedLoop(loop, this::publishSnapshot);
     this.historyLoop = historyLoop;
     this.onFatal = onFatal;
-    this.scope = new LoopScope(loop, onFatal);
+    this.scope = new LoopScope(this.loop, onFatal);
+    this.snapshot = snapshotOf(committer, state, ChannelSnapshot.Run.NONE);
   }
 
   // ---- Transitions
@@ -212,6 +211,11 @@ public final class ChannelLifecycle {
     }
   }
 
+  private void enter(State next) {
+    state = next;
+    publishSnapshot();
+  }
+
   private CompletionStage<Void> onLoop(Supplier<CompletionStage<Void>> transition) {
     return CompletableFuture.supplyAsync(transition, loop::execute).thenCompose(stage -> stage);
   }
@@ -226,10 +230,11 @@ public final class ChannelLifecycle {
             loop,
             historyLoop,
             (ended, cause) -> stopped(ended, joined, cause),
-            this::restart);
+            this::restart,
+            this::publishSnapshot);
     run = next;
     next.start(() -> {
-      state = new Running();
+      enter(new Running());
       joined.complete(null);
     });
     return joined;
@@ -246,7 +251,7 @@ public final class ChannelLifecycle {
 
   /** Leaves the channel, and tries to rejoin it until that succeeds. */
   private void suspend(ChannelGossip gossip, @Nullable Throwable cause) {
-    state = new Suspended(cause);
+    enter(new Suspended(cause));
     var ignored = gossip.leave();
     scope.after(RETRY, () -> resume(""));
   }
@@ -279,7 +284,7 @@ public final class ChannelLifecycle {
 
   private void retry(RuntimeException failed, String reported) {
     if (failed instanceof SetupException) {
-      state = new Contradicted(new RefusedBlockException(String.valueOf(failed.getMessage())));
+      enter(new Contradicted(new RefusedBlockException(String.valueOf(failed.getMessage()))));
       LOG.error("channel '{}' has stopped: {}", start.channel(), failed.getMessage());
       refusal.complete(failed);
       return;
@@ -311,7 +316,7 @@ public final class ChannelLifecycle {
     } else if (cause.isPresent()) {
       failed(ended, cause.get());
     } else if (state instanceof Running) {
-      state = new Detached();
+      enter(new Detached());
     }
   }
 
@@ -324,7 +329,7 @@ public final class ChannelLifecycle {
       suspend(ended.gossip(), reason);
       return;
     }
-    state = new Stopped(reason);
+    enter(new Stopped(reason));
     if (!(reason instanceof RefusedBlockException)) {
       Follower.log(start.channel(), reason);
       onFatal.accept(reason);
@@ -338,6 +343,30 @@ public final class ChannelLifecycle {
   }
 
   // ---- State
+
+  private void publishSnapshot() {
+    ChannelRun current = run;
+    snapshot =
+        snapshotOf(
+            committer, state, current == null ? ChannelSnapshot.Run.NONE : current.snapshot());
+  }
+
+  private static ChannelSnapshot snapshotOf(
+      Committer committer, State state, ChannelSnapshot.Run run) {
+    return new ChannelSnapshot(
+        committer.config(),
+        committer.position(),
+        committer.isMember(),
+        committer.hasOrderers(),
+        committer.storageProblem(),
+        state.cause(),
+        run);
+  }
+
+  /** Returns the state that the channel's loop has published last. */
+  public ChannelSnapshot snapshot() {
+    return snapshot;
+  }
 
   /**
    * Publishes a block through the node, and stores it without waiting for any peer.
@@ -361,14 +390,9 @@ public final class ChannelLifecycle {
     return start;
   }
 
-  /** Returns the channel's committer, for reading its state. */
+  /** Returns the channel's committer, for access to the stored blocks. */
   public Committer committer() {
     return committer;
-  }
-
-  /** Returns the failure that has stopped or suspended the channel, if any. */
-  public Optional<Throwable> failure() {
-    return Optional.ofNullable(state.cause());
   }
 
   /**
@@ -379,62 +403,12 @@ public final class ChannelLifecycle {
     return refusal;
   }
 
-  /** Returns the status of the delivery from orderers, or empty if this node is not the leader. */
-  public Optional<DeliveryView> delivery() {
-    return Optional.ofNullable(run).flatMap(ChannelRun::delivery).map(ChannelDelivery::view);
-  }
-
-  /** Returns the problem of the {@link #delivery} in words that any client may read. */
-  public String ordererOutage() {
-    return Optional.ofNullable(run)
-        .flatMap(ChannelRun::delivery)
-        .map(ChannelDelivery::reportedOutage)
-        .filter(outage -> !outage.isEmpty())
-        .orElse("no orderer is sending blocks");
-  }
-
-  /** Returns whether this node takes part in a leader election that no other peer has won. */
-  public boolean isCandidate() {
-    return Optional.ofNullable(run)
-        .flatMap(ChannelRun::candidate)
-        .filter(candidate -> !candidate.isDefeated())
-        .isPresent();
-  }
-
-  /** Returns whether this node is a static leader, or takes part in elections. */
-  public boolean isSetToFetch() {
-    return Optional.ofNullable(run).filter(ChannelRun::isSetToFetch).isPresent();
-  }
-
-  /** Returns whether this node has stepped down as the leader, and has reached no orderer since. */
-  public boolean hasGivenUp(Now now) {
-    return Optional.ofNullable(run).filter(current -> current.hasGivenUp(now)).isPresent();
-  }
-
-  /** Returns why a starting node does not count as level with the orderers yet, if it does not. */
-  public Optional<String> ordererLag() {
-    return Optional.ofNullable(run)
-        .flatMap(ChannelRun::ordererHeight)
-        .flatMap(OrdererHeight::startupProblem);
-  }
-
-  /** Returns what the channel is waiting for and what to do about it, or an empty string. */
-  public String waiting() {
-    return Optional.ofNullable(run).map(current -> current.follower().problem()).orElse("");
-  }
-
-  private Optional<CatchUp> catchUp() {
-    return Optional.ofNullable(run).flatMap(ChannelRun::catchUp);
-  }
-
   /** Returns the most important reason why the channel is not receiving blocks, if there is one. */
   public Optional<String> obstacle() {
-    return ChannelObstacles.mostImportant(this, run, loop);
-  }
-
-  /** Returns whether the configuration accepts this node's organization and certificate. */
-  public boolean isAdmitted() {
-    return committer.isMember() && catchUp().map(CatchUp::acceptsCertificate).orElse(true);
+    ChannelSnapshot current = snapshot;
+    Optional<ChannelView> gossip =
+        Optional.ofNullable(run).flatMap(latest -> latest.gossip().view().channel(start.channel()));
+    return current.obstacle(gossip, loop.blockedFor());
   }
 
   /**
@@ -460,9 +434,6 @@ public final class ChannelLifecycle {
 
   /** Returns the status of backfilling. */
   public BackfillStatus backfill() {
-    return Optional.ofNullable(run)
-        .flatMap(ChannelRun::backfill)
-        .map(Backfill::status)
-        .orElse(BackfillStatus.NONE);
+    return Optional.ofNullable(run).map(ChannelRun::backfill).orElse(BackfillStatus.NONE);
   }
 }

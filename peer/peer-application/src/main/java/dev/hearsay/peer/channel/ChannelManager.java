@@ -19,7 +19,6 @@ import dev.hearsay.peer.commit.CommitWarningLog;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.peer.eventloop.LoopThreads;
 import dev.hearsay.peer.eventloop.ThreadLoop;
-import dev.hearsay.peer.follower.RefusedBlockException;
 import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -275,13 +274,11 @@ public final class ChannelManager implements AutoCloseable {
   /** Returns a summary of a channel, or empty if its ledger is not open. */
   @InternalApi
   public Optional<ChannelInfo> info(ChannelId name) {
-    return find(name)
-        .map(channel ->
-            new ChannelInfo(
-                channel.joinBlock(),
-                channel.committer().config(),
-                channel.committer().isMember()
-                    && !(channel.failure().orElse(null) instanceof RefusedBlockException)));
+    return find(name).map(channel -> infoOf(channel.joinBlock(), channel.snapshot()));
+  }
+
+  private static ChannelInfo infoOf(JoinBlock start, ChannelSnapshot state) {
+    return new ChannelInfo(start, state.config(), state.isMember() && !state.hasRejectedBlock());
   }
 
   /** Returns whether there are no channels to join. */

@@ -2,11 +2,12 @@
 package dev.hearsay.peer.channel;
 
 import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.BackfillableLedger;
-import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.channel.ChannelLifecycle.Node;
+import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.peer.delivery.ChannelCandidate;
 import dev.hearsay.peer.delivery.ChannelDelivery;
@@ -17,11 +18,13 @@ import dev.hearsay.peer.follower.ChannelGossip;
 import dev.hearsay.peer.follower.CommitTarget;
 import dev.hearsay.peer.follower.Follower;
 import dev.hearsay.peer.history.Backfill;
+import dev.hearsay.peer.history.BackfillStatus;
 import dev.hearsay.peer.history.CatchUp;
 import dev.hearsay.peer.history.ChannelProgress;
 import dev.hearsay.peer.history.HistoryPorts;
 import dev.hearsay.peer.history.OrdererHeight;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -37,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * stop together. A run is never restarted; {@link ChannelLifecycle} creates a new one.
  *
  * <p>Confined to the channel's loop, except that backfilling has its own loop. The accessors are
- * thread-safe, and still work after the run has ended.
+ * thread-safe, and, like {@link #snapshot}, still work after the run has ended.
  */
 final class ChannelRun {
 
@@ -53,22 +56,26 @@ final class ChannelRun {
   private final ChannelGossip gossip;
   private final Follower follower;
 
-  private volatile @Nullable ChannelCandidate candidate;
-  private volatile @Nullable ChannelDelivery delivery;
+  private @Nullable ChannelCandidate candidate;
+  private @Nullable ChannelDelivery delivery;
 
   /** Whether this node's last leadership has ended because no orderer was reachable. */
-  private volatile boolean hasSteppedDown;
+  private boolean hasSteppedDown;
 
-  private volatile @Nullable CatchUp catchUp;
-  private volatile @Nullable OrdererHeight ordererHeight;
+  private @Nullable CatchUp catchUp;
+  private @Nullable OrdererHeight ordererHeight;
+
+  /** Set on the loop of old blocks. */
   private volatile @Nullable Backfill backfill;
 
   /**
-   * Attaches a node to the committer. Both callbacks run on the channel's loop.
+   * Attaches a node to the committer. The callbacks run on the channel's loop.
    *
    * @param onStop called when the follower has stopped, with the failure if there was one
    * @param onGapClosed called if backfilling has closed a gap above the join block. The
    *     configurations after that gap are checked only when the next run attaches
+   * @param onBlock called for each block before any listener, because one action can commit many
+   *     blocks, and a listener may hang
    */
   ChannelRun(
       Node by,
@@ -77,7 +84,8 @@ final class ChannelRun {
       EventLoop loop,
       EventLoop historyLoop,
       BiConsumer<ChannelRun, Optional<Throwable>> onStop,
-      Consumer<ChannelRun> onGapClosed) {
+      Consumer<ChannelRun> onGapClosed,
+      Runnable onBlock) {
     this.by = by;
     this.channel = channel;
     this.committer = committer;
@@ -86,7 +94,15 @@ final class ChannelRun {
     this.onGapClosed = onGapClosed;
     this.progress = new ChannelProgress(channel);
     this.gossip = by.gossip().apply(channel);
-    CommitTarget target = committer.attach(gossip, by.ports().crypto(), by.listeners());
+    List<CommitListener> listeners = new ArrayList<>(by.listeners());
+    listeners.addFirst(
+        new CommitListener.Ignoring() {
+          @Override
+          public void committing(ChannelId name, long number, Bytes block) {
+            onBlock.run();
+          }
+        });
+    CommitTarget target = committer.attach(gossip, by.ports().crypto(), listeners);
     this.follower = new Follower(target, gossip, loop, cause -> onStop.accept(this, cause));
   }
 
@@ -178,7 +194,7 @@ final class ChannelRun {
 
           @Override
           public long reportedHeight() {
-            return ordererHeight().map(OrdererHeight::reported).orElse(0L);
+            return ordererHeight == null ? 0 : ordererHeight.reported();
           }
         });
   }
@@ -235,6 +251,32 @@ final class ChannelRun {
         on, gossip, by.ports().crypto(), by.delivery(), by.orderers(), by.batchMemory());
   }
 
+  private Optional<ChannelDelivery> delivery() {
+    return Optional.ofNullable(delivery);
+  }
+
+  /** Returns the current state of the state machines on the channel's loop. */
+  ChannelSnapshot.Run snapshot() {
+    return new ChannelSnapshot.Run(
+        role(),
+        catchUp == null || catchUp.acceptsCertificate(),
+        follower.problem(),
+        ordererHeight == null ? "" : ordererHeight.startupProblem().orElse(""),
+        delivery == null ? null : delivery.view(),
+        delivery == null ? "" : delivery.reportedOutage(),
+        hasSteppedDown,
+        by.delivery().patience().connectTimeout());
+  }
+
+  private ChannelSnapshot.Role role() {
+    if (by.delivery().leadership() == DeliveryClientSettings.Leadership.NONE) {
+      return ChannelSnapshot.Role.RECEIVER;
+    }
+    return candidate != null && !candidate.isDefeated()
+        ? ChannelSnapshot.Role.CANDIDATE
+        : ChannelSnapshot.Role.FETCHER;
+  }
+
   // ---- Accessors
 
   boolean isLedgerOptional() {
@@ -253,41 +295,8 @@ final class ChannelRun {
     return progress;
   }
 
-  Optional<ChannelCandidate> candidate() {
-    return Optional.ofNullable(candidate);
-  }
-
-  Optional<ChannelDelivery> delivery() {
-    return Optional.ofNullable(delivery);
-  }
-
-  boolean isSetToFetch() {
-    return by.delivery().leadership() != DeliveryClientSettings.Leadership.NONE;
-  }
-
-  /**
-   * Returns whether this node has stepped down for lack of an orderer, and has not reached one
-   * since. An orderer sends nothing on an idle channel, so only a connection that has outlasted the
-   * connect timeout shows that it is back.
-   */
-  boolean hasGivenUp(Now now) {
-    Duration proof = by.delivery().patience().connectTimeout().plusSeconds(1);
-    return hasSteppedDown
-        && delivery()
-            .map(ChannelDelivery::view)
-            .filter(view -> view.blocks() > 0 || now.wall().isAfter(view.lastBlock().plus(proof)))
-            .isEmpty();
-  }
-
-  Optional<CatchUp> catchUp() {
-    return Optional.ofNullable(catchUp);
-  }
-
-  Optional<OrdererHeight> ordererHeight() {
-    return Optional.ofNullable(ordererHeight);
-  }
-
-  Optional<Backfill> backfill() {
-    return Optional.ofNullable(backfill);
+  BackfillStatus backfill() {
+    Backfill current = backfill;
+    return current == null ? BackfillStatus.NONE : current.status();
   }
 }

@@ -67,6 +67,7 @@ public final class LedgerPublisher {
    */
   private static Optional<String> refusal(ChannelLifecycle joined) {
     return joined
+        .snapshot()
         .failure()
         .filter(RefusedBlockException.class::isInstance)
         .map(Throwable::getMessage);

@@ -66,7 +66,7 @@ public final class ChannelCandidate {
   private final Standby standby;
   private PkiId watched = PkiId.NONE;
   private long deaths;
-  private volatile boolean isDefeated;
+  private boolean isDefeated;
 
   /**
    * Creates a candidate that does nothing until {@link #start} is called.
@@ -114,7 +114,7 @@ public final class ChannelCandidate {
     scope.close();
   }
 
-  /** Returns whether the latest election went to another peer. Any thread may call this method. */
+  /** Returns whether the latest election went to another peer. */
   public boolean isDefeated() {
     return isDefeated;
   }

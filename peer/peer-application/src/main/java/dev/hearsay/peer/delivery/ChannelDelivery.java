@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * Feeds a {@link Follower} from the {@link BlockStream} of one channel, until the delivery is
  * stopped, the stream gives up, or the follower stops. Each block is verified and committed before
  * the stream sees its next event. If block gossip is enabled, a {@link LeaderPublisher} follows at
- * its own pace. Confined to the follower's loop, except for {@link #view}.
+ * its own pace. Confined to the follower's loop.
  */
 @InternalApi
 public final class ChannelDelivery {
@@ -100,8 +100,8 @@ public final class ChannelDelivery {
 
   private final DeliveryLog log;
 
-  private volatile DeliveryView view;
-  private volatile String reportedOutage = "";
+  private DeliveryView view;
+  private String reportedOutage = "";
   private @Nullable Attempt attempt;
   private long lastDelivery;
   private boolean wasStopped;
@@ -187,12 +187,12 @@ public final class ChannelDelivery {
     return attempt == null || attempt.stream == null ? "" : attempt.stream.outage(scope.now());
   }
 
-  /** Returns the {@link #outage} as of the current {@link #view}. Thread-safe. */
+  /** Returns the {@link #outage} as of the current {@link #view}. */
   public String reportedOutage() {
     return reportedOutage;
   }
 
-  /** Returns the current delivery status. Thread-safe. */
+  /** Returns the current delivery status. */
   public DeliveryView view() {
     return view;
   }

@@ -79,7 +79,7 @@ public final class Follower {
   /** The actions to run once the blocks that were appended since the last force are durable. */
   private final List<Runnable> whenDurable = new ArrayList<>();
 
-  private volatile String problem = "";
+  private String problem = "";
   private boolean isRunningSteps;
   private boolean isWaitingForNode;
   private boolean nodeLacksHeight;
@@ -332,7 +332,7 @@ public final class Follower {
     }
   }
 
-  /** Returns what {@link #waitFor} has recorded since the last block was appended. Thread-safe. */
+  /** Returns what {@link #waitFor} has recorded since the last block was appended. */
   public String problem() {
     return problem;
   }

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>With the default settings, a ledger counts as stalled after 8 s.
  *
- * <p>Confined to the follower's loop, except where noted.
+ * <p>Confined to the follower's loop.
  */
 public final class CatchUp implements FetchTarget {
 
@@ -94,7 +94,7 @@ public final class CatchUp implements FetchTarget {
   /** The last configuration that was checked, and whether it accepts this node's certificate. */
   private @Nullable ChannelConfig checked;
 
-  private volatile boolean acceptsCertificate = true;
+  private boolean acceptsCertificate = true;
 
   /** The height at the last check. */
   private long height;
@@ -134,7 +134,7 @@ public final class CatchUp implements FetchTarget {
     check();
   }
 
-  /** Returns false if the last configuration checked rejects this node. Thread-safe. */
+  /** Returns false if the last configuration checked rejects this node. */
   public boolean acceptsCertificate() {
     return acceptsCertificate;
   }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>At growing intervals while the ledger is behind, or while a leader receives many blocks.
  * </ul>
  *
- * <p>Confined to the follower's loop, except where noted.
+ * <p>Confined to the follower's loop.
  */
 public final class OrdererHeight {
 
@@ -88,13 +88,13 @@ public final class OrdererHeight {
     SETTLED
   }
 
-  private volatile Phase phase;
+  private Phase phase;
 
   /** Whether a starting node has to wait, for an answer or for blocks. */
-  private volatile boolean isWaiting;
+  private boolean isWaiting;
 
   /** Why a leader cannot reach its orderer, in words that any client may read, or empty. */
-  private volatile String outage = "";
+  private String outage = "";
 
   /** When the node began to need an answer. */
   private long waitingNanos;
@@ -167,12 +167,12 @@ public final class OrdererHeight {
     return ports.delivery().overridden(ledger.orderers()).orderers();
   }
 
-  /** Returns the unsigned height that an orderer has reported, or 0. Thread-safe. */
+  /** Returns the unsigned height that an orderer has reported, or 0. */
   public long reported() {
     return reported.value();
   }
 
-  /** Returns why a starting node has to wait for this channel, if it has to. Thread-safe. */
+  /** Returns why a starting node has to wait for this channel, if it has to. */
   public Optional<String> startupProblem() {
     long current = ledger.height();
     long target = reported.value();

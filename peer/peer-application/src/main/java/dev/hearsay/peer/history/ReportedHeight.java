@@ -20,7 +20,7 @@ final class ReportedHeight {
   /** How long a height is believed while the ledger does not grow. */
   static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
-  private volatile long value;
+  private long value;
   private long answeredNanos;
   private long ledger;
   private long grownNanos;
@@ -35,7 +35,7 @@ final class ReportedHeight {
     this.progressNanos = answeredNanos;
   }
 
-  /** Returns the unsigned height, or 0 if none is believed. Thread-safe. */
+  /** Returns the unsigned height, or 0 if none is believed. */
   long value() {
     return value;
   }

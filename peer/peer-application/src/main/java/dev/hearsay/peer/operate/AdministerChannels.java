@@ -13,6 +13,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.peer.admin.LedgerInfo;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.channel.ChannelManager;
+import dev.hearsay.peer.channel.ChannelSnapshot;
 import dev.hearsay.peer.participation.ChannelParticipation;
 import dev.hearsay.peer.participation.JoinOutcome;
 import java.util.Optional;
@@ -43,15 +44,15 @@ public record AdministerChannels(
   private Optional<LedgerInfo> ledger(GossipService service, ChannelId channel) {
     // The node may leave the channel at any moment, so its view is read only once.
     Optional<ChannelView> view = service.view().channel(channel);
-    Optional<Throwable> failure = channels.find(channel).flatMap(ChannelLifecycle::failure);
+    Optional<ChannelSnapshot> state = channels.find(channel).map(ChannelLifecycle::snapshot);
+    Optional<Throwable> failure = state.flatMap(ChannelSnapshot::failure);
     if (view.isEmpty() && failure.isPresent()) {
       throw new IllegalStateException(
           "channel '%s' is stalled: %s".formatted(channel, failure.get().getMessage()));
     }
-    return channels
-        .find(channel)
+    return state
         .filter(ignored -> view.isPresent())
-        .map(joined -> joined.committer().position())
+        .map(ChannelSnapshot::position)
         .map(position ->
             new LedgerInfo(
                 position.height(),

@@ -13,7 +13,7 @@ import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.channel.ChannelManager;
-import dev.hearsay.peer.commit.Committer;
+import dev.hearsay.peer.channel.ChannelSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,22 +68,23 @@ public final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   }
 
   private ChannelStatus status(ChannelLifecycle joined) {
-    ChannelId channel = joined.joinBlock().channel();
-    Optional<DeliveryView> delivery = joined.delivery();
+    ChannelSnapshot state = joined.snapshot();
+    ChannelId channel = state.channel();
+    Optional<DeliveryView> delivery = state.delivery();
     return new ChannelStatus(
         channel,
         delivery.isPresent() ? self : declaredLeader(channel),
         delivery.orElse(null),
         joined.committer().firstStored(),
-        joined.committer().position().lastConfig(),
-        joined.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""),
-        joined.waiting(),
+        state.position().lastConfig(),
+        state.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""),
+        state.waiting(),
         joined.backfill(),
         joined.progress(),
-        joined.committer().isMember() ? null : outside(joined.committer()));
+        state.isMember() ? null : outside(state));
   }
 
-  private static ChannelStatus.Outside outside(Committer committer) {
-    return new ChannelStatus.Outside(committer.position().height(), committer.config().sequence());
+  private static ChannelStatus.Outside outside(ChannelSnapshot state) {
+    return new ChannelStatus.Outside(state.position().height(), state.config().sequence());
   }
 }

@@ -7,6 +7,7 @@ import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.channel.ChannelManager;
+import dev.hearsay.peer.channel.ChannelSnapshot;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.participation.ChannelParticipation;
 import dev.hearsay.peer.startup.FullNode;
@@ -70,8 +71,9 @@ public final class SuperviseChannels {
   void reportUnusedOrderers() {
     List<ChannelId> ordered =
         channels.all().stream()
-            .filter(channel -> channel.committer().hasOrderers())
-            .map(channel -> channel.joinBlock().channel())
+            .map(ChannelLifecycle::snapshot)
+            .filter(ChannelSnapshot::hasOrderers)
+            .map(ChannelSnapshot::channel)
             .filter(withUnusedOrderers::add)
             .toList();
     if (leadership == Leadership.NONE && !ordered.isEmpty()) {

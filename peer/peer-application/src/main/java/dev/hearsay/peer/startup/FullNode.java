@@ -152,7 +152,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
    */
   public List<DeliveryView> deliveries() {
     return channels.all().stream()
-        .flatMap(channel -> channel.delivery().stream())
+        .flatMap(channel -> channel.snapshot().delivery().stream())
         .sorted(Comparator.comparing(DeliveryView::channel))
         .toList();
   }

@@ -13,6 +13,7 @@ import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.channel.ChannelLifecycle;
+import dev.hearsay.peer.channel.ChannelSnapshot;
 import dev.hearsay.peer.startup.Readiness.Heights;
 import java.time.Duration;
 import java.util.HashMap;
@@ -77,10 +78,11 @@ public final class ReadinessMonitor implements InlineListener {
       mayStartFirst |= bootstrapPeers.remove().equals(node.self().pkiId());
     }
     sources.keySet().retainAll(Set.copyOf(channels));
-    channels.forEach(channel -> sources.computeIfAbsent(channel, first -> new Source(first, now)));
+    channels.forEach(
+        channel -> sources.computeIfAbsent(channel, first -> new Source(first.snapshot(), now)));
     List<String> awaited =
-        sources.values().stream()
-            .flatMap(each -> each.problem(node, now).stream())
+        sources.entrySet().stream()
+            .flatMap(each -> each.getValue().problem(each.getKey().snapshot(), node, now).stream())
             .sorted()
             .toList();
     Optional<Readiness.Transition> change =
@@ -100,30 +102,27 @@ public final class ReadinessMonitor implements InlineListener {
 
   /** The source of one channel's blocks. */
   private final class Source {
-    private final ChannelLifecycle channel;
     private final long firstHeight;
 
     /** The last time that the node was not connected, or connecting, to an orderer. */
     private long disconnectedNanos;
 
-    Source(ChannelLifecycle channel, Now now) {
-      this.channel = channel;
-      this.firstHeight = channel.committer().height();
+    Source(ChannelSnapshot channel, Now now) {
+      this.firstHeight = channel.position().height();
       this.disconnectedNanos = now.elapsedNanos();
     }
 
     /** Returns what a starting node still has to wait for. */
-    Optional<String> problem(NodeView node, Now now) {
-      if (!channel.committer().hasOrderers() && !channel.isSetToFetch()) {
+    Optional<String> problem(ChannelSnapshot channel, NodeView node, Now now) {
+      if (!channel.hasOrderers() && !channel.isSetToFetch()) {
         return Optional.empty();
       }
-      // These are read before the lag, so that a first block cannot slip in between.
-      boolean hasGrown = channel.committer().height() != firstHeight;
-      Optional<String> unreached = unreached(node, now);
+      boolean hasGrown = channel.position().height() != firstHeight;
+      Optional<String> unreached = unreached(channel, node, now);
       return channel
           .ordererLag()
           .or(() -> hasGrown ? Optional.empty() : unreached)
-          .map(problem -> "channel '" + channel.joinBlock().channel() + "' " + problem);
+          .map(problem -> "channel '" + channel.channel() + "' " + problem);
     }
 
     /**
@@ -132,8 +131,8 @@ public final class ReadinessMonitor implements InlineListener {
      * started. An orderer sends nothing on an idle channel, so a connection that has outlasted the
      * connect timeout is enough.
      */
-    private Optional<String> unreached(NodeView node, Now now) {
-      if (!channel.committer().hasOrderers()) {
+    private Optional<String> unreached(ChannelSnapshot channel, NodeView node, Now now) {
+      if (!channel.hasOrderers()) {
         return Optional.of("has no orderer to try");
       }
       DeliveryView delivery = channel.delivery().orElse(null);
@@ -149,7 +148,7 @@ public final class ReadinessMonitor implements InlineListener {
       if (channel.isCandidate()) {
         return Optional.of("has not elected a leader yet");
       }
-      ChannelId name = channel.joinBlock().channel();
+      ChannelId name = channel.channel();
       return mayStartFirst || node.channel(name).filter(view -> !view.peers().isEmpty()).isPresent()
           ? Optional.empty()
           : Optional.of("has not heard from a peer yet");

@@ -18,7 +18,7 @@ import dev.hearsay.domain.peer.delivery.Stall.Cause;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.channel.ChannelLifecycle;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.peer.channel.ChannelSnapshot;
 import dev.hearsay.peer.startup.Readiness.Heights;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,7 +128,11 @@ public final class StallDetector implements InlineListener {
 
   /** The observations of one channel. */
   private final class Watch {
-    private final ChannelLifecycle channel;
+    private final ChannelLifecycle lifecycle;
+
+    /** The snapshot that is being examined. */
+    private ChannelSnapshot channel;
+
     private CompletableFuture<Void> ping = CompletableFuture.completedFuture(null);
     private long height;
 
@@ -141,16 +145,18 @@ public final class StallDetector implements InlineListener {
     /** The number of oversized messages when the ledger last grew or lacked no block. */
     private long oversizedBefore = oversizedMessages.get();
 
-    Watch(ChannelLifecycle channel, Now now) {
-      this.channel = channel;
+    Watch(ChannelLifecycle lifecycle, Now now) {
+      this.lifecycle = lifecycle;
+      this.channel = lifecycle.snapshot();
       this.healthyNanos = now.elapsedNanos();
       this.responsiveNanos = now.elapsedNanos();
     }
 
     Optional<Stall> observe(Heights heights, NodeView node, Now now) {
+      channel = lifecycle.snapshot();
       long before = height;
       // The committer counts a block that it has failed to store; the node does not.
-      height = channel.isAdmitted() ? heights.ledger() : channel.committer().position().height();
+      height = channel.isAdmitted() ? heights.ledger() : channel.position().height();
       if (height != before || !isBelow(height, higher(heights.proven(), heights.highestClaim()))) {
         oversizedBefore = oversizedMessages.get();
       }
@@ -162,7 +168,7 @@ public final class StallDetector implements InlineListener {
         responsiveNanos = now.elapsedNanos();
       }
       if (ping.isDone()) {
-        ping = channel.ping().toCompletableFuture();
+        ping = lifecycle.ping().toCompletableFuture();
       }
       return failure()
           .or(() -> missingBlock(heights))
@@ -175,10 +181,10 @@ public final class StallDetector implements InlineListener {
       Throwable failure = channel.failure().orElse(null);
       if (failure != null) {
         return stall(
-            failure instanceof RefusedBlockException ? Cause.BLOCK_REJECTED : Cause.CANNOT_STORE,
+            channel.hasRejectedBlock() ? Cause.BLOCK_REJECTED : Cause.CANNOT_STORE,
             String.valueOf(failure.getMessage()));
       }
-      String unstored = channel.committer().storageProblem();
+      String unstored = channel.storageProblem();
       if (!unstored.isEmpty()) {
         return stall(
             Cause.CANNOT_STORE,
@@ -232,9 +238,7 @@ public final class StallDetector implements InlineListener {
       }
       // Without orderers, blocks are published by hand. A node that is all alone is not stalled
       // either, because the first node of a network must be able to become ready.
-      return channel.committer().hasOrderers()
-              && heights.claims().isEmpty()
-              && !node.alive().isEmpty()
+      return channel.hasOrderers() && heights.claims().isEmpty() && !node.alive().isEmpty()
           ? stall(
               Cause.NO_PEERS,
               "none of the node's peers is in it, and the node is not a leader; join another peer"
@@ -244,7 +248,7 @@ public final class StallDetector implements InlineListener {
 
     /** A node that may lead needs an orderer, or a live peer that has won the election. */
     private Optional<Stall> obstacleOfFetcher(Heights heights, Now now) {
-      if (!channel.committer().hasOrderers()) {
+      if (!channel.hasOrderers()) {
         return stall(
             Cause.NO_ORDERER,
             "its configuration has no orderer's address; add one, or set peer.gossip.orgLeader and"
@@ -273,7 +277,7 @@ public final class StallDetector implements InlineListener {
     private Optional<Stall> ordererStall(Cause cause, String problem, String advice) {
       return Optional.of(
           new Stall(
-              channel.joinBlock().channel(),
+              channel.channel(),
               height,
               cause,
               PrintableText.of(problem + advice),
@@ -281,8 +285,7 @@ public final class StallDetector implements InlineListener {
     }
 
     private Optional<Stall> stall(Cause cause, String detail) {
-      return Optional.of(
-          new Stall(channel.joinBlock().channel(), height, cause, PrintableText.of(detail)));
+      return Optional.of(new Stall(channel.channel(), height, cause, PrintableText.of(detail)));
     }
   }
 }

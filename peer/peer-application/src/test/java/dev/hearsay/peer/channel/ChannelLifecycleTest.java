@@ -38,7 +38,7 @@ class ChannelLifecycleTest extends ChannelFixture {
     loop.advance(10);
     deliver(CHAIN, 1, 2);
     assertThat(gossip.served()).containsExactly(0L, 1L, 2L);
-    assertThat(channel.failure()).isEmpty();
+    assertThat(channel.snapshot().failure()).isEmpty();
   }
 
   @Test
@@ -46,7 +46,7 @@ class ChannelLifecycleTest extends ChannelFixture {
     ChannelLifecycle channel = fillDisk();
     loop.advance(10);
     assertThat(gossip.isInChannel()).isFalse();
-    assertThat(channel.failure()).containsInstanceOf(LedgerWriteException.class);
+    assertThat(channel.snapshot().failure()).containsInstanceOf(LedgerWriteException.class);
 
     assertResumes(channel);
     assertThat(gossip.joins).hasSize(2);
@@ -101,7 +101,7 @@ class ChannelLifecycleTest extends ChannelFixture {
     deliver(chain, 1, 2);
 
     assertThat(gossip.served()).containsExactly(0L, 1L);
-    assertThat(channel.failure()).containsInstanceOf(RefusedBlockException.class);
+    assertThat(channel.snapshot().failure()).containsInstanceOf(RefusedBlockException.class);
   }
 
   @Test
@@ -217,6 +217,24 @@ class ChannelLifecycleTest extends ChannelFixture {
   }
 
   @Test
+  void snapshotIsCurrentWhileAConsumerRunsAndNeverChanges() {
+    List<ChannelLifecycle> joined = new ArrayList<>();
+    List<ChannelSnapshot> seen = new ArrayList<>();
+    listeners.add(
+        new CommitListener.Ignoring() {
+          @Override
+          public void committing(ChannelId channel, long number, Bytes block) {
+            seen.add(joined.getFirst().snapshot());
+          }
+        });
+    joined.add(join(CHAIN, 0));
+
+    deliver(CHAIN, 2, 1);
+
+    assertThat(seen).map(snapshot -> snapshot.position().height()).containsExactly(2L, 3L);
+  }
+
+  @Test
   void writeThatHangsIsReportedAsAnObstacle() {
     ChannelLifecycle channel = join(CHAIN, 0);
     assertThat(channel.obstacle().orElse("")).doesNotContain("has not returned");
@@ -247,7 +265,7 @@ class ChannelLifecycleTest extends ChannelFixture {
     loop.block(Duration.ofSeconds(30));
 
     assertThat(channel.obstacle())
-        .contains("the channel has stopped: " + channel.failure().orElseThrow());
+        .contains("the channel has stopped: " + channel.snapshot().failure().orElseThrow());
   }
 
   @Test
@@ -257,8 +275,8 @@ class ChannelLifecycleTest extends ChannelFixture {
 
     loop.advance(60);
 
-    assertThat(channel.waiting()).contains("block 1");
-    assertThat(channel.obstacle()).contains(channel.waiting());
+    assertThat(channel.snapshot().waiting()).contains("block 1");
+    assertThat(channel.obstacle()).contains(channel.snapshot().waiting());
   }
 
   @Test
@@ -266,12 +284,12 @@ class ChannelLifecycleTest extends ChannelFixture {
     leadership = Leadership.STATIC;
     ChannelLifecycle channel = join(CHAIN, 0);
     assertThat(channel.obstacle()).isEmpty();
-    assertThat(channel.ordererOutage()).isEqualTo("no orderer is sending blocks");
+    assertThat(channel.snapshot().ordererOutage()).isEqualTo("no orderer is sending blocks");
 
     orderer.end(DeliveryEnd.FORBIDDEN);
     loop.advance(1);
 
-    assertThat(channel.obstacle()).contains(channel.delivery().orElseThrow().problem());
-    assertThat(channel.ordererOutage()).endsWith(": FORBIDDEN");
+    assertThat(channel.obstacle()).contains(channel.snapshot().delivery().orElseThrow().problem());
+    assertThat(channel.snapshot().ordererOutage()).endsWith(": FORBIDDEN");
   }
 }

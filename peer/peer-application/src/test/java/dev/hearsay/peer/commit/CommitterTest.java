@@ -35,7 +35,7 @@ class CommitterTest extends ChannelFixture {
 
     deliver(chain, 1, 2, 3);
 
-    assertThat(channel.failure()).containsInstanceOf(RefusedBlockException.class);
+    assertThat(channel.snapshot().failure()).containsInstanceOf(RefusedBlockException.class);
     assertThat(gossip.joins).containsExactly(0L);
     assertThat(gossip.served()).containsExactly(0L, 1L);
   }
@@ -49,8 +49,8 @@ class CommitterTest extends ChannelFixture {
 
     assertThat(gossip.reportedHeight).isEqualTo(4);
     assertThat(channel.committer().config().sequence()).isEqualTo(sequence);
-    assertThat(channel.waiting()).isEmpty();
-    assertThat(channel.failure()).isEmpty();
+    assertThat(channel.snapshot().waiting()).isEmpty();
+    assertThat(channel.snapshot().failure()).isEmpty();
   }
 
   private ChannelLifecycle skipToBlock3(Chain chain) {
@@ -70,11 +70,11 @@ class CommitterTest extends ChannelFixture {
     loop.advance(1_000);
 
     assertThat(gossip.reportedHeight).isEqualTo(1);
-    assertThat(channel.waiting()).contains("block 1 ", reason, "NodeBuilder.channel");
+    assertThat(channel.snapshot().waiting()).contains("block 1 ", reason, "NodeBuilder.channel");
 
     deliver(chain, 1, 2, 3);
     assertThat(gossip.reportedHeight).isEqualTo(4);
-    assertThat(channel.waiting()).isEmpty();
+    assertThat(channel.snapshot().waiting()).isEmpty();
   }
 
   @Test
@@ -96,7 +96,7 @@ class CommitterTest extends ChannelFixture {
   void unsignedConfigurationAfterAGapIsRefused() {
     ChannelLifecycle channel = skipToBlock3(Chain.of("C..U"));
 
-    assertThat(channel.failure()).containsInstanceOf(RefusedBlockException.class);
+    assertThat(channel.snapshot().failure()).containsInstanceOf(RefusedBlockException.class);
     assertThat(gossip.joins).containsExactly(0L);
   }
 
@@ -131,7 +131,7 @@ class CommitterTest extends ChannelFixture {
     gossip.peer("peer", 0, 3, chain::block);
     loop.advance(12);
     assertThat(ledger.read(2)).contains(chain.block(2));
-    assertThat(channel.failure()).isEmpty();
+    assertThat(channel.snapshot().failure()).isEmpty();
   }
 
   /** The ledger has blocks 2 to 4 of the chain {@code C.C..}. */
@@ -161,7 +161,8 @@ class CommitterTest extends ChannelFixture {
 
     deliver(chain, 1, 2, 3);
 
-    assertThat(channel.failure().orElseThrow()).hasMessageContaining("block 3 does not match");
+    assertThat(channel.snapshot().failure().orElseThrow())
+        .hasMessageContaining("block 3 does not match");
     assertThat(ledger.blocks).containsOnlyKeys(0L, 1L, 2L);
   }
 
@@ -179,7 +180,7 @@ class CommitterTest extends ChannelFixture {
 
     assertThat(gossip.joins).hasSize(2).endsWith(sequence);
     assertThat(gossip.served()).hasSize(5);
-    assertThat(channel.failure()).isEmpty();
+    assertThat(channel.snapshot().failure()).isEmpty();
   }
 
   @Test
@@ -191,7 +192,7 @@ class CommitterTest extends ChannelFixture {
 
     loop.advance(10);
 
-    assertThat(channel.failure().orElseThrow()).hasMessageContaining("block 4");
+    assertThat(channel.snapshot().failure().orElseThrow()).hasMessageContaining("block 4");
     assertThat(gossip.isInChannel()).isFalse();
     assertThatThrownBy(() -> join(chain, 0)).hasMessageContaining("by valid updates");
   }
@@ -203,7 +204,7 @@ class CommitterTest extends ChannelFixture {
     ChannelLifecycle channel = join(chain, 0);
 
     deliver(chain, 5);
-    assertThat(channel.failure().orElseThrow())
+    assertThat(channel.snapshot().failure().orElseThrow())
         .hasMessageContainingAll("block 5 ", "configuration in block 2", "'peer channel fetch 2'");
 
     gossip = newNode();

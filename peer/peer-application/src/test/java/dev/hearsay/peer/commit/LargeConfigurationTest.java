@@ -70,7 +70,7 @@ class LargeConfigurationTest extends ChannelFixture {
 
     assertThat(gossip.isInChannel()).isFalse();
     assertThat(ledger.height()).isEqualTo(2);
-    assertThat(channel.failure().orElseThrow())
+    assertThat(channel.snapshot().failure().orElseThrow())
         .hasMessageContainingAll("block 2 of channel 'trade'", "a heap of 24 MB", "-Xmx41m");
   }
 
@@ -107,7 +107,7 @@ class LargeConfigurationTest extends ChannelFixture {
 
     deliver(CHAIN, 1, 2);
 
-    assertThat(channel.failure().orElseThrow()).hasMessageContaining("an invalid MSP");
+    assertThat(channel.snapshot().failure().orElseThrow()).hasMessageContaining("an invalid MSP");
     assertThat(openOtherChannel("b")).isEmpty();
   }
 

@@ -78,8 +78,9 @@ class WaitingConsumerTest extends ChannelFixture {
     gossip.deliver(chain.signed(4, 0));
     loop.advance(40);
 
-    assertThat(channel.waiting()).startsWith("block 2 ");
-    assertThat(channel.waiting().contains("newer configuration block")).isEqualTo(needsJoinBlock);
-    assertThat(channel.waiting().contains("GapPolicy")).isEqualTo(needsPolicy);
+    assertThat(channel.snapshot().waiting()).startsWith("block 2 ");
+    assertThat(channel.snapshot().waiting().contains("newer configuration block"))
+        .isEqualTo(needsJoinBlock);
+    assertThat(channel.snapshot().waiting().contains("GapPolicy")).isEqualTo(needsPolicy);
   }
 }

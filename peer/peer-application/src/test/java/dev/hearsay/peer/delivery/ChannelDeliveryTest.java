@@ -102,11 +102,11 @@ class ChannelDeliveryTest extends ChannelFixture {
     orderer.isUnreachable = true;
     ChannelLifecycle channel = start(mode);
     loop.advance(3_600);
-    assertThat(channel.delivery()).isPresent();
+    assertThat(channel.snapshot().delivery()).isPresent();
 
     loop.advance(30);
 
-    assertThat(channel.delivery().isPresent()).isEqualTo(keepsTrying);
+    assertThat(channel.snapshot().delivery().isPresent()).isEqualTo(keepsTrying);
   }
 
   @Test
@@ -130,7 +130,7 @@ class ChannelDeliveryTest extends ChannelFixture {
     orderer.answer = CHAIN.block(1);
     loop.advance(4);
 
-    assertThat(channel.delivery()).isEmpty();
+    assertThat(channel.snapshot().delivery()).isEmpty();
     assertThat(gossip.published).containsExactly(1L);
   }
 
@@ -139,13 +139,13 @@ class ChannelDeliveryTest extends ChannelFixture {
     orderer.isUnreachable = true;
     ChannelLifecycle channel = start(Leadership.ELECTED);
     loop.advance(10);
-    assertThat(channel.delivery()).isPresent();
+    assertThat(channel.snapshot().delivery()).isPresent();
 
     gossip.peer("other", 0, 2, CHAIN::block);
     gossip.deliver(CHAIN.block(1));
     loop.advance(30);
 
-    assertThat(channel.delivery()).isEmpty();
+    assertThat(channel.snapshot().delivery()).isEmpty();
   }
 
   @Test
@@ -227,7 +227,7 @@ class ChannelDeliveryTest extends ChannelFixture {
     ChannelLifecycle channel = start(Leadership.STATIC);
     orderer.failure = new IllegalStateException("planted");
     sendThrough(1);
-    assertThat(channel.delivery().orElseThrow().problem()).contains("stopped");
+    assertThat(channel.snapshot().delivery().orElseThrow().problem()).contains("stopped");
     loop.advance(20);
 
     orderer.failure = null;
@@ -237,7 +237,7 @@ class ChannelDeliveryTest extends ChannelFixture {
     loop.advance(1);
 
     assertThat(ledger.height()).isEqualTo(next + 1);
-    assertThat(channel.delivery().orElseThrow().isConnected()).isTrue();
+    assertThat(channel.snapshot().delivery().orElseThrow().isConnected()).isTrue();
   }
 
   @Test
@@ -246,10 +246,10 @@ class ChannelDeliveryTest extends ChannelFixture {
     loop.advance(6);
     await(gossip.leave());
     loop.advance(60);
-    assertThat(channel.delivery()).isEmpty();
+    assertThat(channel.snapshot().delivery()).isEmpty();
 
     await(gossip.join(channel.committer().config()));
     loop.advance(20);
-    assertThat(channel.delivery()).isPresent();
+    assertThat(channel.snapshot().delivery()).isPresent();
   }
 }

@@ -58,7 +58,7 @@ class StandbyTest extends ChannelFixture {
     assertThat(gossip.published).containsExactly(1L);
     assertThat(gossip.measured).containsEntry("standing in", true);
     assertThat(gossip.sent).isEmpty();
-    assertThat(channel.delivery()).isEmpty();
+    assertThat(channel.snapshot().delivery()).isEmpty();
 
     await(channel.detach());
     assertThat(gossip.measured).containsEntry("standing in", false);

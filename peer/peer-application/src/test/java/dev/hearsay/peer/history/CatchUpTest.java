@@ -47,7 +47,7 @@ class CatchUpTest extends ChannelFixture {
     loop.advance(1_000);
 
     assertThat(ledger.height()).as(peer).isEqualTo(2);
-    assertThat(channel.waiting()).contains("block 2 ", "move the block log aside");
+    assertThat(channel.snapshot().waiting()).contains("block 2 ", "move the block log aside");
   }
 
   @Test
@@ -62,7 +62,7 @@ class CatchUpTest extends ChannelFixture {
 
     loop.advance(1_000);
     assertThat(ledger.height()).isEqualTo(2);
-    assertThat(channel.waiting()).contains("orderer orderer:7050");
+    assertThat(channel.snapshot().waiting()).contains("orderer orderer:7050");
 
     orderer.isUnreachable = false;
     orderer.lacksBlocks = true;
@@ -136,15 +136,15 @@ class CatchUpTest extends ChannelFixture {
     deliver(CHAIN, 2);
 
     loop.advance(29);
-    assertThat(channel.waiting()).isEmpty();
+    assertThat(channel.snapshot().waiting()).isEmpty();
     loop.advance(1);
-    assertThat(channel.waiting())
+    assertThat(channel.snapshot().waiting())
         .contains("block 1 ", "'hearsay channel join'")
         .doesNotContain("first check");
 
     deliver(CHAIN, 1);
     loop.advance(2);
-    assertThat(channel.waiting()).isEmpty();
+    assertThat(channel.snapshot().waiting()).isEmpty();
   }
 
   @Test
@@ -154,7 +154,7 @@ class CatchUpTest extends ChannelFixture {
     ChannelLifecycle channel = join(CHAIN, 0);
 
     loop.advance(40);
-    assertThat(channel.waiting())
+    assertThat(channel.snapshot().waiting())
         .containsSubsequence("block 1 ", "first check the log of peer damaged", "channel join")
         .doesNotContain("behind");
 
@@ -162,7 +162,9 @@ class CatchUpTest extends ChannelFixture {
       gossip.peer(name, 2, 4, CHAIN::block);
     }
     loop.advance(2);
-    assertThat(channel.waiting()).contains("peer f", "and 2 more").doesNotContain("peer g");
+    assertThat(channel.snapshot().waiting())
+        .contains("peer f", "and 2 more")
+        .doesNotContain("peer g");
   }
 
   @Test
@@ -172,13 +174,13 @@ class CatchUpTest extends ChannelFixture {
     gossip.peer("forked", 0, 4, new Chain("other", CHAIN.kinds())::block);
 
     loop.advance(60);
-    assertThat(channel.waiting())
+    assertThat(channel.snapshot().waiting())
         .startsWith("block 3 was rejected because its previous hash")
         .doesNotContain("has not arrived", "heap");
 
     deliver(CHAIN, 3);
     loop.advance(60);
-    assertThat(channel.waiting()).startsWith("block 4 has not arrived");
+    assertThat(channel.snapshot().waiting()).startsWith("block 4 has not arrived");
   }
 
   @Test
@@ -227,7 +229,7 @@ class CatchUpTest extends ChannelFixture {
     loop.advance(600);
 
     assertThat(ledger.height()).isEqualTo(2);
-    assertThat(channel.waiting()).isEmpty();
+    assertThat(channel.snapshot().waiting()).isEmpty();
     assertThat(gossip.lateResponses).isEmpty();
   }
 

@@ -92,7 +92,7 @@ class LateStartTest extends ChannelFixture {
     loop.advance(1_000);
 
     assertThat(ledger.blocks).containsOnlyKeys(0L);
-    assertThat(channel.waiting()).contains("newer configuration block");
+    assertThat(channel.snapshot().waiting()).contains("newer configuration block");
   }
 
   @ParameterizedTest
@@ -116,7 +116,7 @@ class LateStartTest extends ChannelFixture {
     loop.advance(1_000);
 
     assertThat(ledger.blocks).containsOnlyKeys(0L);
-    assertThat(channel.waiting()).contains("an answer from peer complete");
+    assertThat(channel.snapshot().waiting()).contains("an answer from peer complete");
   }
 
   @Test

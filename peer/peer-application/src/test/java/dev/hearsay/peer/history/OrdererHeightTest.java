@@ -53,11 +53,11 @@ class OrdererHeightTest extends ChannelFixture {
     ChannelLifecycle channel = start(role);
 
     receive(590, 1);
-    assertThat(channel.ordererLag())
+    assertThat(channel.snapshot().ordererLag())
         .contains("is at height 591, but an orderer reports height 601");
     receive(10, 1);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     assertThat(newest.asked).hasSizeLessThanOrEqualTo(6);
   }
 
@@ -70,7 +70,8 @@ class OrdererHeightTest extends ChannelFixture {
     newest.heights = host -> 60L;
     receive(20, 1);
 
-    assertThat(channel.ordererLag()).contains("is at height 23, but an orderer reports height 60");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 23, but an orderer reports height 60");
   }
 
   @Test
@@ -83,7 +84,7 @@ class OrdererHeightTest extends ChannelFixture {
       loop.advance(1);
     }
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     assertThat(newest.asked).hasSize(1);
   }
 
@@ -93,7 +94,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     loop.advance(600);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     assertThat(newest.asked).isEmpty();
   }
 
@@ -103,7 +104,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     receive(1, 0);
 
-    assertThat(channel.ordererLag()).contains("is asking an orderer for its height");
+    assertThat(channel.snapshot().ordererLag()).contains("is asking an orderer for its height");
   }
 
   @Test
@@ -111,20 +112,22 @@ class OrdererHeightTest extends ChannelFixture {
     newest.heights = host -> 601L;
     ChannelLifecycle channel = start(Leadership.ELECTED);
 
-    assertThat(channel.ordererLag()).contains("is at height 1, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 1, but an orderer reports height 601");
   }
 
   @Test
   void candidateThatStartsDuringAnOutageAsksAgainAtItsFirstBlock() {
     ChannelLifecycle channel = start(Leadership.ELECTED);
     loop.advance(600);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     assertThat(newest.asked).isEmpty();
 
     newest.heights = host -> 601L;
     receive(2, 1);
 
-    assertThat(channel.ordererLag()).contains("is at height 3, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 3, but an orderer reports height 601");
   }
 
   @Test
@@ -133,7 +136,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     receive(10, 1);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     assertThat(newest.asked).isEmpty();
   }
 
@@ -155,7 +158,8 @@ class OrdererHeightTest extends ChannelFixture {
     orderer.sendPart(100_000);
     loop.advance(1);
 
-    assertThat(channel.ordererLag()).contains("is at height 1, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 1, but an orderer reports height 601");
   }
 
   @ParameterizedTest
@@ -166,7 +170,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     receive(1, 0);
     loop.advance(ANSWER_TIMEOUT.toSeconds() + 1);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     int asked = newest.asked.size();
 
     loop.advance(600);
@@ -184,9 +188,10 @@ class OrdererHeightTest extends ChannelFixture {
     receive(1, 0);
     loop.advance(ANSWER_TIMEOUT.toSeconds() + 1);
 
-    assertThat(channel.ordererLag()).contains("is at height 2, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 2, but an orderer reports height 601");
     assertThat(newest.asked)
-        .startsWith(channel.delivery().orElseThrow().orderer().host())
+        .startsWith(channel.snapshot().delivery().orElseThrow().orderer().host())
         .doesNotHaveDuplicates();
   }
 
@@ -201,7 +206,7 @@ class OrdererHeightTest extends ChannelFixture {
       newest.sendPart();
     }
 
-    assertThat(channel.ordererLag()).isPresent();
+    assertThat(channel.snapshot().ordererLag()).isPresent();
   }
 
   @Test
@@ -213,10 +218,10 @@ class OrdererHeightTest extends ChannelFixture {
     ChannelLifecycle channel = start(Leadership.STATIC);
 
     receive(20, 1);
-    assertThat(channel.ordererLag()).isPresent();
+    assertThat(channel.snapshot().ordererLag()).isPresent();
     receive(20, 1);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
   }
 
   @Test
@@ -226,10 +231,10 @@ class OrdererHeightTest extends ChannelFixture {
     orderer.send(CHAIN.block(1));
 
     loop.advance(STALL_TIMEOUT.toSeconds());
-    assertThat(channel.ordererLag()).isPresent();
+    assertThat(channel.snapshot().ordererLag()).isPresent();
     loop.advance(2);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
   }
 
   @Test
@@ -238,10 +243,10 @@ class OrdererHeightTest extends ChannelFixture {
     ChannelLifecycle channel = start(Leadership.STATIC);
 
     receive((int) MAX_WAIT.toMinutes() / 4 - 1, 240);
-    assertThat(channel.ordererLag()).isPresent();
+    assertThat(channel.snapshot().ordererLag()).isPresent();
     receive(2, 240);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
   }
 
   @Test
@@ -255,7 +260,8 @@ class OrdererHeightTest extends ChannelFixture {
     orderer.end(DeliveryEnd.UNREACHABLE);
     loop.advance(2 * STALL_TIMEOUT.toSeconds());
 
-    assertThat(channel.ordererLag()).contains("is at height 3, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 3, but an orderer reports height 601");
   }
 
   // ---- Failed questions
@@ -275,7 +281,7 @@ class OrdererHeightTest extends ChannelFixture {
         newest.heights = host -> 601L;
       }
       loop.advance(1);
-      assertThat(channel.ordererLag()).as("second %s", second).isPresent();
+      assertThat(channel.snapshot().ordererLag()).as("second %s", second).isPresent();
     }
   }
 
@@ -288,7 +294,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     loop.advance(ANSWER_TIMEOUT.toSeconds());
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
   }
 
   @Test
@@ -298,7 +304,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     for (int second = 0; second < 30; second++) {
       receive(1, 1);
-      assertThat(channel.ordererLag()).isPresent();
+      assertThat(channel.snapshot().ordererLag()).isPresent();
     }
   }
 
@@ -306,14 +312,15 @@ class OrdererHeightTest extends ChannelFixture {
   void lateAnswerCountsUntilTheLeaderHasCaughtUp() {
     ChannelLifecycle channel = start(Leadership.STATIC);
     receive(20, 1);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
 
     newest.heights = host -> 601L;
     receive(45, 1);
-    assertThat(channel.ordererLag()).contains("is at height 66, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 66, but an orderer reports height 601");
 
     receive(535, 1);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
   }
 
   @Test
@@ -325,7 +332,7 @@ class OrdererHeightTest extends ChannelFixture {
     receive(1, 0);
     loop.advance(ANSWER_TIMEOUT.toSeconds() + 1);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
   }
 
   // ---- Second answers
@@ -344,7 +351,7 @@ class OrdererHeightTest extends ChannelFixture {
     receive(7, 0);
     for (int second = 0; second < 120; second++) {
       loop.advance(1);
-      assertThat(channel.ordererLag()).isPresent();
+      assertThat(channel.snapshot().ordererLag()).isPresent();
     }
   }
 
@@ -356,7 +363,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     receive(1, 0);
     loop.advance(1);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
 
     receive(50, 1);
     assertThat(newest.asked).hasSize(2);
@@ -369,12 +376,13 @@ class OrdererHeightTest extends ChannelFixture {
     ChannelLifecycle channel = start(Leadership.STATIC);
     receive(1, 0);
     loop.advance(600);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
 
     newest.heights = host -> 601L;
     loop.advance(31);
 
-    assertThat(channel.ordererLag()).contains("is at height 2, but an orderer reports height 601");
+    assertThat(channel.snapshot().ordererLag())
+        .contains("is at height 2, but an orderer reports height 601");
   }
 
   @ParameterizedTest
@@ -399,10 +407,10 @@ class OrdererHeightTest extends ChannelFixture {
     ChannelLifecycle channel = start(role);
 
     loop.advance(4);
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     receive(20, 10);
 
-    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(channel.snapshot().ordererLag()).isEmpty();
     assertThat(newest.asked).isEmpty();
   }
 

@@ -89,7 +89,7 @@ class ReadinessMonitorTest extends ChannelFixture {
       assertThat(awaitedSources()).as("second %s", second).hasSize(1);
     }
     assertThat(orderer.requests).isNotEmpty();
-    assertThat(channel.delivery()).as("the node has given up leadership").isEmpty();
+    assertThat(channel.snapshot().delivery()).as("the node has given up leadership").isEmpty();
   }
 
   @Test
@@ -131,7 +131,7 @@ class ReadinessMonitorTest extends ChannelFixture {
       after(10, channel);
       assertThat(monitor.problems()).isEmpty();
     }
-    assertThat(channel.ordererLag()).isPresent();
+    assertThat(channel.snapshot().ordererLag()).isPresent();
   }
 
   @Test
@@ -144,7 +144,7 @@ class ReadinessMonitorTest extends ChannelFixture {
     deliver(CHAIN, 1);
     after(1, channel);
 
-    assertThat(channel.isCandidate()).isTrue();
+    assertThat(channel.snapshot().isCandidate()).isTrue();
     assertThat(awaitedSources()).isEmpty();
   }
 
