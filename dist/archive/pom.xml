@@ -74,7 +74,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Writes the list of libraries. With this scope, it is in neither the archive nor the SBOM. -->
+      <!-- Writes the list of libraries and collects the documents. With this scope, it is in neither the archive nor the SBOM. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-licenses</artifactId>
       <version>${project.version}</version>
@@ -124,6 +124,35 @@
                 <argument>dev.hearsay.licenses.ArchiveList</argument>
                 <argument>${project.basedir}/../..</argument>
                 <argument>${project.build.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>documents</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${distribution.skip}</skip>
+              <executable>${jdk.launcher}</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.hearsay.licenses.ArchiveDocuments</argument>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${project.build.directory}/documents</argument>
+                <!-- These paths are the same in the archive. Other files that they link to go under source. -->
+                <argument>CHANGELOG.md</argument>
+                <argument>CONTRIBUTING.md</argument>
+                <argument>LICENSE</argument>
+                <argument>NOTICE</argument>
+                <argument>SECURITY.md</argument>
+                <argument>dist/course</argument>
+                <argument>dist/helm</argument>
+                <argument>docs</argument>
               </arguments>
             </configuration>
           </execution>

@@ -29,31 +29,7 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>src/README.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>../../gossip-testkit/browser/target/hearsay.html</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../../LICENSE</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../../NOTICE</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../../CHANGELOG.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../../SECURITY.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../../CONTRIBUTING.md</source>
       <fileMode>0644</fileMode>
     </file>
     <file>
@@ -67,25 +43,11 @@
   </files>
   <fileSets>
     <fileSet>
-      <directory>../../docs</directory>
-      <outputDirectory>docs</outputDirectory>
+      <!-- The POM lists the documents, and ArchiveDocuments adds the files that they link to. -->
+      <directory>${project.build.directory}/documents</directory>
+      <outputDirectory/>
       <excludes>
-        <exclude>examples/*/target/**</exclude>
-      </excludes>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
-      <!-- The documentation refers to these projects. -->
-      <directory>..</directory>
-      <outputDirectory>dist</outputDirectory>
-      <includes>
-        <include>course/**</include>
-        <include>helm/**</include>
-      </includes>
-      <excludes>
-        <exclude>*/target/**</exclude>
-        <exclude>course/check</exclude>
+        <exclude>dist/course/check</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

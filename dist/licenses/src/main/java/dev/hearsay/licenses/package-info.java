@@ -6,7 +6,7 @@
  *
  * <p>{@code components.txt} describes the components, and the bundled JARs supply their versions.
  * {@code ProgramBundle} serves the image and the container test kit, and {@code ArchiveList} serves
- * the release archives.
+ * the release archives. {@code ArchiveDocuments} collects the documentation for those archives.
  */
 @NullMarked
 package dev.hearsay.licenses;
