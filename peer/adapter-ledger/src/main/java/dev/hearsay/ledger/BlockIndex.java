@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.ledger;
 
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.platform.FileNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

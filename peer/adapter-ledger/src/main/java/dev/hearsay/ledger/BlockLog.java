@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.ledger;
 
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.ledger.BlockIndex.Entry;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.ledger.BlockIndex.Entry;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileAccess;
+import dev.hearsay.platform.FileNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

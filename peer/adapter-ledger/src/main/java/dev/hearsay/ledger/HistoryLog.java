@@ -2,9 +2,9 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.platform.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.ledger;
 
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.platform.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

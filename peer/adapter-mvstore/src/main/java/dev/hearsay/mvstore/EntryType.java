@@ -3,8 +3,8 @@ package dev.hearsay.mvstore;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.PrivatePayload;
-import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.peer.privatedata.TransientEntry;
+import dev.hearsay.domain.port.TransientStore.Lifetime;
 import java.nio.ByteBuffer;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;

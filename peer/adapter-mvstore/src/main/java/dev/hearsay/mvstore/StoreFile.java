@@ -2,11 +2,11 @@
 package dev.hearsay.mvstore;
 
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.TransientStore.Purge;
-import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.domain.peer.privatedata.Table;
 import dev.hearsay.domain.peer.privatedata.TransientData;
 import dev.hearsay.domain.peer.privatedata.TransientEntry;
+import dev.hearsay.domain.port.TransientStore.Purge;
+import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileAccess;
 import java.io.EOFException;

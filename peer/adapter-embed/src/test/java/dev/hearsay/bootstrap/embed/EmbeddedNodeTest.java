@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.BcCrypto;
@@ -25,6 +24,7 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.simulation.SimulatedLedger;

@@ -3,9 +3,9 @@ package dev.hearsay.application.privatedata;
 
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
-import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.peer.privatedata.Table;
 import dev.hearsay.domain.peer.privatedata.TransientData;
+import dev.hearsay.domain.port.TransientStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

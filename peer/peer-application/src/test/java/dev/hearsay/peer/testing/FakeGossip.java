@@ -297,6 +297,6 @@ public final class FakeGossip implements ChannelGossip {
 
   @Override
   public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
-    candidate = message -> scope.run(() -> handler.accept(message));
+    candidate = message -> scope.call(() -> handler.accept(message));
   }
 }
