@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.pki.DraftCertificate;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

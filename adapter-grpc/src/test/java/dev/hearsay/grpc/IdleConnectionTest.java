@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.pki.TestAuthority;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
-import dev.hearsay.pki.TestAuthority;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;

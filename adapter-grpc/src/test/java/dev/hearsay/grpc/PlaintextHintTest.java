@@ -4,8 +4,8 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.pki.TestAuthority;
+import dev.hearsay.testkit.contracts.CommStation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.grpc.TransportSecurity.TlsVersion;
-import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.pki.SingleKeyManager;
 import dev.hearsay.pki.TestAuthority;
 import dev.hearsay.pki.TestAuthority.Issued;
 import dev.hearsay.pki.TlsFileReader;
+import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static dev.hearsay.grpc.TestNodes.HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.pki.TestAuthority;
+import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.pki.KeyType;
 import dev.hearsay.pki.TestAuthority;
 import dev.hearsay.pki.TestAuthority.Issued;
+import dev.hearsay.testkit.contracts.CommStation;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;

@@ -5,7 +5,6 @@ package dev.hearsay.metrics;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
@@ -16,6 +15,7 @@ import dev.hearsay.domain.event.GossipEvent.Queue;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.port.InlineListener;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;

@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.NumberedFile;
 import dev.hearsay.platform.DurableFiles;

@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.ledger.BlockLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

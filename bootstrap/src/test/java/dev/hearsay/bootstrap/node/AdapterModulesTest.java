@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Module;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.cli.node.NodeOptions;
@@ -18,6 +17,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.ledger.BlockLog;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.recording;
 
-import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.platform.FileAccess;
+import dev.hearsay.recording.ReplayReport.Ending;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.recording;
 
-import dev.hearsay.recording.RecordCodec.Adapter;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -28,6 +27,7 @@ import dev.hearsay.domain.trust.MessageVerifier;
 import dev.hearsay.domain.trust.VerificationResult;
 import dev.hearsay.domain.trust.VerifiedBlock;
 import dev.hearsay.domain.trust.VerifiedMessage;
+import dev.hearsay.recording.RecordCodec.Adapter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.recording.RecordCodec.Adapter;
-import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -17,6 +15,8 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.recording.RecordCodec.Adapter;
+import dev.hearsay.recording.ReplayReport.Ending;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,8 +3,8 @@ package dev.hearsay.socket;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.time.Progress;
-import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.pki.FailureText;
+import dev.hearsay.socket.Frame.Signal;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@
 package dev.hearsay.socket;
 
 import dev.hearsay.domain.port.TlsFailure;
-import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.pki.FailureText;
+import dev.hearsay.socket.StreamTransport.Connection;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;

@@ -32,7 +32,8 @@
  * <p>Departures from Fabric:
  *
  * <ul>
- *   <li>Joining, leaving and rejoining: {@code docs/reference/ports.md#differences-from-fabrics-gossip-service}
+ *   <li>Joining, leaving and rejoining: {@code
+ *       docs/reference/ports.md#differences-from-fabrics-gossip-service}
  *   <li>Hiding from service discovery: {@code docs/differences.md#messages-and-connections}
  *   <li>Fingerprints in StateInfo requests: {@code docs/protocol/extensions.md#fingerprints}
  *   <li>Flags in StateInfos: {@code docs/protocol/extensions.md#feature-flags}

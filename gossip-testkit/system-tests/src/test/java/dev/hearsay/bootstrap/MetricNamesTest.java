@@ -3,10 +3,10 @@
 package dev.hearsay.bootstrap;
 
 import dev.hearsay.bootstrap.compatibility.Promises;
-import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.MetricsEndpointSettings;
 import dev.hearsay.metrics.PrometheusGossipMetrics;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.domain.peer.delivery;
 
-import dev.hearsay.domain.peer.delivery.SilentConnections.Connection;
 import dev.hearsay.domain.limit.BoundedCollections;
+import dev.hearsay.domain.peer.delivery.SilentConnections.Connection;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import java.util.Map;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.peer.election;
 
-import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.peer.election.ElectionTimer.Kind;
+import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
+import dev.hearsay.domain.peer.election.ElectionTimer.Kind;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;

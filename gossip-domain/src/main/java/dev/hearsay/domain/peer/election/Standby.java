@@ -2,10 +2,10 @@
 package dev.hearsay.domain.peer.election;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.peer.election.StandbyOwner.Supply;
 import dev.hearsay.domain.peer.election.StandbyTimer.Kind;
-import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;

@@ -3,8 +3,8 @@
 /**
  * Leader election, in which an organization's peers agree on which of them fetches a channel's
  * blocks from the orderers. {@link dev.hearsay.domain.peer.election.LeaderElection} represents one
- * candidate, and {@link dev.hearsay.domain.peer.election.Standby} decides when a follower fetches blocks
- * in place of a failed leader.
+ * candidate, and {@link dev.hearsay.domain.peer.election.Standby} decides when a follower fetches
+ * blocks in place of a failed leader.
  *
  * <p>Departures from Fabric:
  *

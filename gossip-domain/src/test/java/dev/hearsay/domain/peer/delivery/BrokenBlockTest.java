@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.peer.delivery;
 
-import static dev.hearsay.domain.peer.delivery.DeliveryFixture.GOOD;
 import static dev.hearsay.domain.event.DeliveryEnd.CONNECTION_LOST;
 import static dev.hearsay.domain.event.DeliveryEnd.UNREACHABLE;
+import static dev.hearsay.domain.peer.delivery.DeliveryFixture.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.DeliveryEnd;

@@ -6,8 +6,8 @@ import static dev.hearsay.domain.peer.delivery.DeliveryFixture.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.peer.delivery.DeliveryFixture.Request;
 import dev.hearsay.domain.event.DeliveryEnd;
+import dev.hearsay.domain.peer.delivery.DeliveryFixture.Request;
 import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package dev.hearsay.domain.peer.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.testing.VirtualTime;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;

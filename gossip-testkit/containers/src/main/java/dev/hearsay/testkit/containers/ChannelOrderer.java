@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.containers;
 
-import dev.hearsay.platform.FileNames;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
@@ -15,6 +14,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.NewChannel;

@@ -4,10 +4,10 @@ package dev.hearsay.testkit.containers;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.github.dockerjava.api.exception.DockerException;
-import dev.hearsay.platform.FileNames;
-import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.peer.delivery.Stall;
+import dev.hearsay.platform.FileNames;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -2,12 +2,12 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.peer.delivery.DeliverySettings;
-import dev.hearsay.domain.peer.delivery.SilentConnections;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
+import dev.hearsay.domain.peer.delivery.SilentConnections;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;

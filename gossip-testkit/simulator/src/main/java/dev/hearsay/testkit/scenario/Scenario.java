@@ -3,11 +3,11 @@ package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.commit.CommitEvent;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.recording.NoRecordingException;
 import dev.hearsay.recording.Recorder;
 import dev.hearsay.recording.Replay;
 import dev.hearsay.recording.ReplayReport;
-import dev.hearsay.domain.routing.PushSettings;
-import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.wire.ProtobufCodec;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,12 +9,12 @@ import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.ServiceSettings;
-import dev.hearsay.recording.Replay;
-import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.wire.ProtobufCodec;
 import java.nio.file.Path;
 

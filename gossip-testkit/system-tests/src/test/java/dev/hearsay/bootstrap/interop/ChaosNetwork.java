@@ -5,7 +5,6 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.bootstrap.it.SigningPeer;
@@ -22,6 +21,7 @@ import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.io.IOException;

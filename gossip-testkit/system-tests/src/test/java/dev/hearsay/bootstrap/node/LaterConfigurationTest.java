@@ -5,7 +5,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -13,6 +12,7 @@ import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -12,6 +11,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
@@ -13,6 +12,7 @@ import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Path;

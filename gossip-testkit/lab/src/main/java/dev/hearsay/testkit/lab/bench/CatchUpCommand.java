@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.BlockSizeOption;
@@ -11,6 +10,7 @@ import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.BlockLogFile;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;

@@ -3,12 +3,12 @@
 package dev.hearsay.testkit.lab.replay;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.recording.NoRecordingException;
-import dev.hearsay.recording.Replay;
-import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.recording.NoRecordingException;
+import dev.hearsay.recording.Replay;
+import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.PrintWriter;

@@ -3,11 +3,11 @@
 package dev.hearsay.testkit.lab.replay;
 
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.recording.Entry.EndReason;
 import dev.hearsay.recording.ReplayReport;
 import dev.hearsay.recording.ReplayReport.Ending;
-import dev.hearsay.cli.support.Quantity;
-import dev.hearsay.domain.channel.ChannelView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
