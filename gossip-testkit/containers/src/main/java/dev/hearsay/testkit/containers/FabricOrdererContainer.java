@@ -56,18 +56,18 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     withEnv("ORDERER_GENERAL_BOOTSTRAPMETHOD", "none");
     withEnv("ORDERER_CHANNELPARTICIPATION_ENABLED", "true");
     withEnv("ORDERER_METRICS_PROVIDER", "prometheus");
-    withEnv("ORDERER_GENERAL_LOCALMSPDIR", Membership.MSP);
+    withEnv("ORDERER_GENERAL_LOCALMSPDIR", NodeSetup.MSP);
     withEnv("ORDERER_GENERAL_TLS_ENABLED", "true");
-    withEnv("ORDERER_GENERAL_TLS_CERTIFICATE", Membership.FOLDER + "tls/server.crt");
-    withEnv("ORDERER_GENERAL_TLS_PRIVATEKEY", Membership.FOLDER + "tls/server.key");
+    withEnv("ORDERER_GENERAL_TLS_CERTIFICATE", NodeSetup.FOLDER + "tls/server.crt");
+    withEnv("ORDERER_GENERAL_TLS_PRIVATEKEY", NodeSetup.FOLDER + "tls/server.key");
   }
 
   @Override
-  void join(Membership place, Enrollment enrollment) {
-    place.copyFiles(enrollment);
-    enrollment.set("ORDERER_GENERAL_LOCALMSPID", place.node().mspId());
-    genesisBlock = place.channel().block(0);
-    authority = place.channel().tlsAuthority();
+  void join(NodeSetup setup, Enrollment enrollment) {
+    setup.copyFiles(enrollment);
+    enrollment.set("ORDERER_GENERAL_LOCALMSPID", setup.node().mspId());
+    genesisBlock = setup.channel().block(0);
+    authority = setup.channel().tlsAuthority();
   }
 
   @Override

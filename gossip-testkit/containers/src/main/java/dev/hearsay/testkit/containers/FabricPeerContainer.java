@@ -56,12 +56,12 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   }
 
   @Override
-  void join(Membership place, Enrollment enrollment) {
-    place.setVariables(enrollment);
-    place.copyFiles(enrollment);
-    networkChannel = place.channel().name();
-    genesisBlock = place.genesisBlockInContainer();
-    pkiId = place.fabricPkiId();
+  void join(NodeSetup setup, Enrollment enrollment) {
+    setup.setVariables(enrollment);
+    setup.copyFiles(enrollment);
+    networkChannel = setup.channel().name();
+    genesisBlock = setup.genesisBlockInContainer();
+    pkiId = setup.fabricPkiId();
   }
 
   @Override
@@ -74,7 +74,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   void joinChannel() {
     ExecResult result =
         execute(
-            Map.of("CORE_PEER_MSPCONFIGPATH", Membership.FOLDER + "admin/msp"),
+            Map.of("CORE_PEER_MSPCONFIGPATH", NodeSetup.FOLDER + "admin/msp"),
             List.of("peer", "channel", "join", "-b", genesisBlock));
     if (result.getExitCode() != 0) {
       throw new ContainerLaunchException("cannot join the channel: " + result.getStderr().strip());

@@ -22,20 +22,20 @@ final class FabricVolume {
 
   /** Returns whether the container has the volume, and a path is inside it. */
   static boolean contains(ContainerState container, String path) {
-    return path.startsWith(Membership.FOLDER)
-        && !path.equals(Membership.FOLDER)
+    return path.startsWith(NodeSetup.FOLDER)
+        && !path.equals(NodeSetup.FOLDER)
         && !path.contains("/../")
         && container.getContainerId() != null
         && Stream.ofNullable(container.getCurrentContainerInfo().getMounts())
             .flatMap(List::stream)
-            .anyMatch(mount -> Membership.FOLDER.equals(mount.getDestination() + "/"));
+            .anyMatch(mount -> NodeSetup.FOLDER.equals(mount.getDestination() + "/"));
   }
 
   /** Copies a file or directory by unpacking it from the volume's directory. */
   static void copy(ContainerState container, Transferable file, String target) {
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try (TarArchiveOutputStream tar = DockerBuild.newArchive(archive)) {
-      file.transferTo(tar, target.substring(Membership.FOLDER.length()));
+      file.transferTo(tar, target.substring(NodeSetup.FOLDER.length()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot copy " + target, e);
     }
@@ -43,7 +43,7 @@ final class FabricVolume {
         .getDockerClient()
         .copyArchiveToContainerCmd(container.getContainerId())
         .withTarInputStream(new ByteArrayInputStream(archive.toByteArray()))
-        .withRemotePath(Membership.FOLDER)
+        .withRemotePath(NodeSetup.FOLDER)
         .exec();
   }
 }

@@ -102,18 +102,18 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
 
   @Override
   @SuppressWarnings("deprecation") // There is no other way to cancel a pending copy.
-  void join(Membership place, Enrollment enrollment) {
+  void join(NodeSetup setup, Enrollment enrollment) {
     if (getCopyToFileContainerPathMap().keySet().removeAll(standaloneKeys)) {
       getEnvMap().remove(MSP_ID);
       LOG.warn(
           "{} uses the network's keys instead of the keys that were passed to its constructor",
           getNodeName());
     }
-    place.setVariables(enrollment);
-    enrollment.copy(place.keys().mspFolder(), CONFIGURATION + "msp");
-    enrollment.copy(place.keys().tlsFolder(), CONFIGURATION + "tls");
-    enrollment.copy(place.channel().genesisBlock(), fileOf(place.channel().name()));
-    channels.add(place.channel().name());
+    setup.setVariables(enrollment);
+    enrollment.copy(setup.keys().mspFolder(), CONFIGURATION + "msp");
+    enrollment.copy(setup.keys().tlsFolder(), CONFIGURATION + "tls");
+    enrollment.copy(setup.channel().genesisBlock(), fileOf(setup.channel().name()));
+    channels.add(setup.channel().name());
   }
 
   /**

@@ -33,17 +33,17 @@ import java.util.Objects;
 public final class MemberSettings {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-  private final Membership place;
+  private final NodeSetup setup;
   private final RelayAddress relay;
   private final int port;
   private final ReverseTunnel tunnel;
 
-  MemberSettings(Membership place, RelayAddress relay) {
-    this.place = place;
+  MemberSettings(NodeSetup setup, RelayAddress relay) {
+    this.setup = setup;
     this.relay = relay;
     try {
       port = freePort(0);
-      tunnel = ReverseTunnel.open(relay, place.node().name(), port);
+      tunnel = ReverseTunnel.open(relay, setup.node().name(), port);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot connect this machine to the network", e);
     }
@@ -57,7 +57,7 @@ public final class MemberSettings {
 
   /** Returns the organization's MSP ID, to pass to {@link EmbeddedNode#member}. */
   public String getMspId() {
-    return place.node().mspId();
+    return setup.node().mspId();
   }
 
   /**
@@ -65,12 +65,12 @@ public final class MemberSettings {
    * EmbeddedNode#member}.
    */
   public Path getFolder() {
-    return Objects.requireNonNull(place.keys().mspFolder().getParent());
+    return Objects.requireNonNull(setup.keys().mspFolder().getParent());
   }
 
   /** Returns the endpoint at which other nodes reach this node, such as {@code peer3.org1:7057}. */
   public String getEndpoint() {
-    return place.node().externalEndpoint().text();
+    return setup.node().externalEndpoint().text();
   }
 
   /** Returns the local address that the node must listen on. */
@@ -84,7 +84,7 @@ public final class MemberSettings {
    */
   public String getProxy() {
     Endpoint address = Endpoint.of(relay.socket().getHostString(), relay.socket().getPort());
-    return "http://%s:%s@%s".formatted(place.node().name(), relay.secret(), address.text());
+    return "http://%s:%s@%s".formatted(setup.node().name(), relay.secret(), address.text());
   }
 
   /**
@@ -92,7 +92,7 @@ public final class MemberSettings {
    * network.
    */
   public List<String> getBootstrap() {
-    return place.bootstrap().stream().map(Endpoint::text).toList();
+    return setup.bootstrap().stream().map(Endpoint::text).toList();
   }
 
   /**
@@ -105,9 +105,9 @@ public final class MemberSettings {
         defaults
             .discovery()
             .with(changed -> {
-              changed.aliveTimeInterval = place.aliveInterval();
-              changed.aliveExpirationTimeout = place.expiration();
-              changed.reconnectInterval = place.aliveInterval();
+              changed.aliveTimeInterval = setup.aliveInterval();
+              changed.aliveExpirationTimeout = setup.expiration();
+              changed.reconnectInterval = setup.aliveInterval();
             }));
   }
 
@@ -116,8 +116,8 @@ public final class MemberSettings {
     Path data = getFolder().resolve("data-" + port);
     return new MemberContext(
         new OrgId(getMspId()),
-        place.keys().mspFolder(),
-        MemberContext.tlsFiles(place.keys().tlsFolder()),
+        setup.keys().mspFolder(),
+        MemberContext.tlsFiles(setup.keys().tlsFolder()),
         LOOPBACK.getHostAddress(),
         port,
         new ProtobufCodec(),
@@ -126,7 +126,7 @@ public final class MemberSettings {
 
   /** Opens a loopback port that leads to another node, subject to this node's faults. */
   ClientTunnel openTunnelTo(NodeAddresses other) throws IOException {
-    return ClientTunnel.open(relay, place.node().name(), other.name());
+    return ClientTunnel.open(relay, setup.node().name(), other.name());
   }
 
   /** Returns whether a node with these settings is running. */

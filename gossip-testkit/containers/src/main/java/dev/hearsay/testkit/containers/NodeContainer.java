@@ -97,7 +97,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /** Configures the node to join a network. Called before the node starts. */
-  abstract void join(Membership place, Enrollment enrollment);
+  abstract void join(NodeSetup setup, Enrollment enrollment);
 
   /** Exposes additional ports. The ports that this module needs are always exposed. */
   @Override

@@ -281,15 +281,15 @@ final class RunningNetwork implements AutoCloseable {
 
   /** Adds a container of any kind without starting it. */
   <C extends GenericContainer<?>> C add(NodeAddresses node, C container) {
-    Membership place = membershipOf(node);
+    NodeSetup setup = setupOf(node);
     Enrollment enrollment = enroll(node, container);
     if (container instanceof NodeContainer<?> known) {
-      known.named(node).join(place, enrollment);
+      known.named(node).join(setup, enrollment);
       // Podman copies the host's proxy settings into containers, but no proxy can reach the relay.
       List.of("HTTPS_PROXY", "https_proxy").forEach(variable -> enrollment.suggest(variable, ""));
     } else {
-      place.setVariables(enrollment);
-      place.copyFiles(enrollment);
+      setup.setVariables(enrollment);
+      setup.copyFiles(enrollment);
     }
     if (container instanceof HearsayContainer hearsay) {
       installPlugins(node, hearsay, enrollment);
@@ -327,7 +327,7 @@ final class RunningNetwork implements AutoCloseable {
   /** Adds a member that runs on the test host. */
   EmbeddedMember newMember(NodeAddresses node) {
     EmbeddedMember member =
-        new EmbeddedMember(new MemberSettings(membershipOf(node), control.address()), names);
+        new EmbeddedMember(new MemberSettings(setupOf(node), control.address()), names);
     outside.put(node, member);
     return member;
   }
@@ -338,8 +338,8 @@ final class RunningNetwork implements AutoCloseable {
         .builder(settings.pluginsOf(node.name()), hasCustomAlgorithm() ? algorithm : null);
   }
 
-  private Membership membershipOf(NodeAddresses node) {
-    return new Membership(
+  private NodeSetup setupOf(NodeAddresses node) {
+    return new NodeSetup(
         node,
         keys.of(node),
         keys.organizationOf(node).admin(),

@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Everything a node needs to join a network.
+ * The keys, files and settings that a node needs to join a network. A container receives them as
+ * files and environment variables, and a node on the test host through {@link MemberSettings}.
  *
  * @param node the node's names and endpoints
  * @param keys the node's keys and certificates
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  *     leader to fetch them
  * @param aliveInterval the heartbeat interval of the network's nodes
  */
-record Membership(
+record NodeSetup(
     NodeAddresses node,
     Member keys,
     Member admin,
