@@ -8,7 +8,6 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.NamedProvider;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,13 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Loads adapter providers from the JARs in {@link PluginPath} and from the examples bundled with
@@ -43,13 +38,17 @@ public final class Plugins {
       List.of(CryptoProvider.class, SignatureAlgorithmProvider.class);
 
   private final PluginPath path;
-  private final Set<Class<?>> loggedAsDuplicate = ConcurrentHashMap.newKeySet();
-  private final Set<Class<?>> loggedAsUsed = ConcurrentHashMap.newKeySet();
+  private final PluginLog log = new PluginLog();
   private volatile @Nullable URLClassLoader loader;
 
-  /** Holds the logger, so that a command with nothing to log does not initialize logging. */
-  private static final class Lazy {
-    static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  /** Where a provider comes from. */
+  private enum Origin {
+    /** A JAR in the {@link PluginPath}. */
+    INSTALLED,
+    /** A JAR of the host application, on its class path. */
+    APPLICATION,
+    /** Hearsay itself. */
+    BUNDLED
   }
 
   Plugins(PluginPath path) {
@@ -72,27 +71,37 @@ public final class Plugins {
   <P extends NamedProvider> Optional<P> find(String option, Class<P> type, String name) {
     List<P> named =
         all(type).stream().filter(each -> canonical(each.name()).equals(canonical(name))).toList();
-    List<P> installed =
-        named.stream().filter(each -> loader().equals(each.getClass().getClassLoader())).toList();
+    List<P> installed = named.stream().filter(each -> originOf(each) == Origin.INSTALLED).toList();
     List<P> found = installed.isEmpty() ? named : installed;
     if (found.size() > 1) {
-      throw new SetupException(
-          "%s: '%s' is provided by %s; remove %s"
-              .formatted(
-                  option,
-                  name,
-                  found.stream()
-                      .map(each -> each.getClass().getName())
-                      .collect(Collectors.joining(" and ")),
-                  found.stream().map(this::locationOf).collect(Collectors.joining(" or "))));
+      throw ambiguous(option, name, found);
     }
-    for (P each : found) {
-      boolean bundled = installed.isEmpty() && each.getClass().getName().startsWith("dev.hearsay.");
-      if (!bundled && loggedAsUsed.add(each.getClass())) {
-        Lazy.LOG.info("using plugin '{}' from {}", each.name(), locationOf(each));
-      }
+    Optional<P> provider = found.stream().findFirst();
+    provider
+        .filter(each -> originOf(each) != Origin.BUNDLED)
+        .ifPresent(each -> log.using(each, loader()));
+    return provider;
+  }
+
+  private Origin originOf(NamedProvider provider) {
+    Class<?> type = provider.getClass();
+    if (loader().equals(type.getClassLoader())) {
+      return Origin.INSTALLED;
     }
-    return found.stream().findFirst();
+    return type.getName().startsWith("dev.hearsay.") ? Origin.BUNDLED : Origin.APPLICATION;
+  }
+
+  private SetupException ambiguous(
+      String option, String name, List<? extends NamedProvider> found) {
+    return new SetupException(
+        "%s: '%s' is provided by %s; remove %s"
+            .formatted(
+                option,
+                name,
+                found.stream()
+                    .map(each -> each.getClass().getName())
+                    .collect(Collectors.joining(" and ")),
+                found.stream().map(this::locationOf).collect(Collectors.joining(" or "))));
   }
 
   private String locationOf(NamedProvider provider) {
@@ -129,30 +138,10 @@ public final class Plugins {
         }
       }
     } catch (ServiceConfigurationError | LinkageError broken) {
-      Throwable reason = broken.getCause() == null ? broken : broken.getCause();
-      String advice = adviceFor(broken).orElse("fix or remove its JAR");
-      throw new SetupException(
-          "a plugin cannot be loaded: %s (%s); %s".formatted(broken.getMessage(), reason, advice),
-          broken);
+      throw PluginErrors.whileLoading(broken);
     }
-    all.values().forEach(this::warnIfDuplicate);
+    all.values().forEach(provider -> log.warnIfDuplicate(provider, loader()));
     return List.copyOf(all.values());
-  }
-
-  /**
-   * The class loader uses the first copy of a class, and silently ignores the others. Copies that
-   * are all on the application's own class path are not installed plugins, and are not reported.
-   */
-  private void warnIfDuplicate(NamedProvider provider) {
-    List<String> copies = PluginPath.locationsOf(provider.getClass(), loader());
-    int onClassPath = PluginPath.locationsOf(provider.getClass(), loader().getParent()).size();
-    if (copies.size() > Math.max(1, onClassPath) && loggedAsDuplicate.add(provider.getClass())) {
-      Lazy.LOG.warn(
-          "plugin '{}' is installed more than once: using {} and ignoring {}; keep only one",
-          provider.name(),
-          copies.getFirst(),
-          String.join(", ", copies.subList(1, copies.size())));
-    }
   }
 
   private ClassLoader loader() {
@@ -201,24 +190,13 @@ public final class Plugins {
       OutdatedPlugins.requireComplete(provider, created);
       return created;
     } catch (RuntimeException | LinkageError | ServiceConfigurationError failure) {
-      // Libraries often wrap a missing class in an exception of their own.
-      Optional<String> advice = adviceFor(failure);
-      if (advice.isPresent() || failure instanceof LinkageError) {
-        String fix = advice.orElse("put the JARs that it depends on next to its own JAR");
-        throw new SetupException(
-            "%s cannot be loaded (%s): %s".formatted(provider.name(), failure, fix), failure);
-      }
-      if (failure instanceof IllegalArgumentException || failure instanceof UncheckedIOException) {
-        throw new SetupException(
-            "%s cannot be used: %s".formatted(provider.name(), failure.getMessage()), failure);
+      Optional<SetupException> explained = PluginErrors.whileCreating(provider, failure);
+      if (explained.isPresent()) {
+        throw explained.get();
       }
       throw failure;
     } finally {
       thread.setContextClassLoader(former);
     }
-  }
-
-  private static Optional<String> adviceFor(Throwable failure) {
-    return OmittedModules.adviceFor(failure).or(() -> OutdatedPlugins.adviceFor(failure));
   }
 }
