@@ -100,7 +100,6 @@
             <class>dev.hearsay.crypto.BcSecurityAdvisor</class>
             <class>dev.hearsay.crypto.*MspManager*</class>
             <class>dev.hearsay.crypto.TrustRegistry*</class>
-            <class>dev.hearsay.crypto.block.BlockHashes</class>
             <class>dev.hearsay.crypto.block.FabricBlockVerifier</class>
             <class>dev.hearsay.crypto.msp.Msp</class>
             <class>dev.hearsay.crypto.msp.MspAuthorities*</class>

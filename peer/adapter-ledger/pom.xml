@@ -49,13 +49,13 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
-      <!-- Needed only by ChannelFile, whose public API includes BlockHeadline. -->
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-crypto-bc</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-crypto-bc</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -2,7 +2,6 @@
 package dev.hearsay.crypto;
 
 import com.google.common.cache.Cache;
-import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.crypto.block.FabricBlockVerifier;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.MspValidation;
@@ -25,6 +24,7 @@ import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.StrictCryptoService;
+import dev.hearsay.wire.BlockHashes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

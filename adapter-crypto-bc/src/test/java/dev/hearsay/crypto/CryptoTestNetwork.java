@@ -2,7 +2,6 @@
 package dev.hearsay.crypto;
 
 import dev.hearsay.crypto.CryptoSettings.TrustedFolder;
-import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.fixture.Providers;
 import dev.hearsay.crypto.fixture.TestNetworks;
@@ -25,6 +24,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.wire.BlockHashes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

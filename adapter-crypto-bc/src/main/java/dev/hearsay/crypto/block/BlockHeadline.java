@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.block;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.SerializedBlocks;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.config.ConfigBlocks;
-import dev.hearsay.wire.config.UnusableConfigException;
+import dev.hearsay.wire.config.HashedBlock;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A summary of a block. The block's signatures are not verified; use {@link FabricBlockVerifier}
@@ -34,41 +30,20 @@ public record BlockHeadline(
     int signatures,
     long lastConfiguration) {
 
-  /** The algorithm names that Fabric treats as SHA-256, even though one of them contains "SHA3". */
-  private static final Set<String> FABRIC_SHA256_NAMES = Set.of("SHA256", "SHA3_256");
-
   /**
    * Summarizes a block, or returns empty if the block is malformed or its data hash is wrong. The
    * data hash is checked with SHA-256 unless the block contains a configuration that specifies
    * another hash function.
    */
   public static Optional<BlockHeadline> of(Bytes serialized) {
-    return of(serialized, HashFunction.SHA256).or(() -> ofOtherNetwork(serialized));
-  }
-
-  private static Optional<BlockHeadline> ofOtherNetwork(Bytes serialized) {
-    try {
-      return ConfigBlocks.hashingAlgorithm(serialized)
-          .filter(name -> !FABRIC_SHA256_NAMES.contains(name))
-          .flatMap(name ->
-              SignatureProvider.hashNamed(name)
-                  .map(function -> of(serialized, function))
-                  .orElseGet(() -> of(serialized, BlockLink.UNKNOWN)));
-    } catch (UnusableConfigException malformed) {
-      return Optional.empty();
-    }
+    // A method reference would load Bouncy Castle, which a SHA-256 block does not need.
+    return HashedBlock.ofAnyNetwork(serialized, name -> SignatureProvider.hashNamed(name))
+        .map(BlockHeadline::from);
   }
 
   /** Summarizes a block of a network that uses the given hash function. */
   static Optional<BlockHeadline> of(Bytes serialized, HashFunction function) {
-    try {
-      Block block = SerializedBlocks.parse(serialized);
-      return BlockHashes.hasValidDataHash(block, function)
-          ? summarize(block, function.hash(BlockHashes.headerBytes(block.getHeader())))
-          : Optional.empty();
-    } catch (InvalidProtocolBufferException malformed) {
-      return Optional.empty();
-    }
+    return HashedBlock.of(serialized, function).map(BlockHeadline::from);
   }
 
   /**
@@ -80,23 +55,17 @@ public record BlockHeadline(
    * @return the summary, or empty if the block is malformed
    */
   public static Optional<BlockHeadline> of(Bytes serialized, BlockLink link) {
-    try {
-      return summarize(SerializedBlocks.parse(serialized), link.hash());
-    } catch (InvalidProtocolBufferException malformed) {
-      return Optional.empty();
-    }
+    return HashedBlock.unchecked(serialized, link.hash()).map(BlockHeadline::from);
   }
 
-  private static Optional<BlockHeadline> summarize(Block block, Bytes hash)
-      throws InvalidProtocolBufferException {
-    return SerializedBlocks.summarize(block)
-        .map(summary ->
-            new BlockHeadline(
-                summary.channel(),
-                summary.number(),
-                hash,
-                summary.transactions(),
-                summary.signatures(),
-                summary.lastConfiguration()));
+  private static BlockHeadline from(HashedBlock block) {
+    BlockSummary summary = block.summary();
+    return new BlockHeadline(
+        summary.channel(),
+        summary.number(),
+        block.hash(),
+        summary.transactions(),
+        summary.signatures(),
+        summary.lastConfiguration());
   }
 }

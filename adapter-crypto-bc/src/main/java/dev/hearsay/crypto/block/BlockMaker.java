@@ -12,6 +12,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.wire.BlockHashes;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.Transaction;

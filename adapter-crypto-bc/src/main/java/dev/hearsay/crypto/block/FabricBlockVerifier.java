@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.wire.BlockHashes;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.SerializedBlocks;

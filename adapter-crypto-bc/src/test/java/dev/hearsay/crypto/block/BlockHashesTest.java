@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.crypto.fixture.FabricCryptoVectors;
 import dev.hearsay.crypto.fixture.FabricCryptoVectors.Entry;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.BlockHashes;
 import dev.hearsay.wire.HashFunction;
 import java.util.List;
 import org.junit.jupiter.api.Test;

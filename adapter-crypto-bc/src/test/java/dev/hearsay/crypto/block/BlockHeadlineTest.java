@@ -10,6 +10,7 @@ import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.wire.BlockHashes;
 import dev.hearsay.wire.HashFunction;
 import java.util.SplittableRandom;
 import org.hyperledger.fabric.protos.common.Block;

@@ -19,6 +19,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.wire.BlockHashes;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.TransactionPayloads;
 import dev.hearsay.wire.ZeroCopy;

@@ -187,18 +187,7 @@ final class HexagonTest {
           .ignoreDependency(in("pki.."), in("wire.der.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
-          // Exception: BlockHeadline is a component of the record ChannelFile. Both are public API,
-          // so neither can change its package, and a package cannot span two JARs.
-          .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");
-
-  @ArchTest
-  static final ArchRule LEDGER_STORAGE_DOES_NOT_USE_CHANNEL_FILE =
-      noClasses()
-          .that(in("ledger..").and(not(named("ledger.ChannelFile"))))
-          .should()
-          .dependOnClassesThat(named("ledger.ChannelFile"))
-          .because("storage must work without the crypto adapter, which ChannelFile needs");
 
   @ArchTest
   static final ArchRule DRIVEN_ADAPTERS_NEED_ONLY_THE_DOMAIN =

@@ -58,7 +58,6 @@ class RulesCanFailTest {
             "Method.setAccessible(",
             "AccessibleObject.trySetAccessible(",
             "MethodHandles.privateLookupIn("),
-        row(HexagonTest.LEDGER_STORAGE_DOES_NOT_USE_CHANNEL_FILE, "UsesChannelFile"),
         row(HexagonTest.DOMAIN_KNOWS_NO_STORAGE_LAYOUT, "DependsOnTransportAndStorage"),
         row(HexagonTest.GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES, "domain.peer.privatedata.Table"),
         row(HexagonTest.PROTOCOL_DOES_NOT_KNOW_THE_BLOCK_EXTENSIONS, "channel.KnowsParts"),

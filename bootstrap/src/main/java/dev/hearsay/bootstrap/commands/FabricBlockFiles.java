@@ -63,10 +63,11 @@ public final class FabricBlockFiles implements BlockFiles {
             orderers.stream().map(org -> orderer(org).ordering(org.addresses())).toList());
     OrganizationFiles.verifyOrderers(
         orderers.stream().map(FabricBlockFiles::orderer).toList(), signatures);
-    ChannelFile written = ChannelFile.create(file, created, signatures.hash());
+    ChannelFile written =
+        ChannelFile.create(file, created, signatures.hash(), SignatureProvider::hashNamed);
     return new Genesis(
         written.config(),
-        written.headline().hash(),
+        written.hash(),
         withEd25519Keys,
         algorithm.map(String::valueOf).orElse(null));
   }
@@ -74,8 +75,8 @@ public final class FabricBlockFiles implements BlockFiles {
   @Override
   public JoinBlock read(Path file) {
     return file.toString().equals("-")
-        ? ChannelFile.load("standard input", System.in)
-        : ChannelFile.load(file);
+        ? ChannelFile.load("standard input", System.in, SignatureProvider::hashNamed)
+        : ChannelFile.load(file, SignatureProvider::hashNamed);
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
@@ -58,7 +59,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
 
   @Override
   public JoinBlock readChannel(String option, String argument) {
-    return ChannelFile.named(option, argument).sharing(pool);
+    return ChannelFile.named(option, argument, SignatureProvider::hashNamed).sharing(pool);
   }
 
   @Override

@@ -21,6 +21,7 @@ import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.bootstrap.wiring.ParticipationModule;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -180,7 +181,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
             participation,
             supervisor,
             published,
-            block -> ChannelFile.parse("the join block", block),
+            block -> ChannelFile.parse("the join block", block, SignatureProvider::hashNamed),
             data::directory);
     monitor.serveAdmin(admin, data).ifPresent(closer::register);
     closer.register(credentials).start();

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.ledger.ChannelFile;
@@ -56,7 +57,8 @@ final class PreviewedChannels implements ChannelHost {
 
   @Override
   public void join(JoinBlock start) {
-    JoinBlock file = ChannelFile.read(Path.of(start.source())).sharing(pool);
+    JoinBlock file =
+        ChannelFile.read(Path.of(start.source()), SignatureProvider::hashNamed).sharing(pool);
     ChannelMemory.requireRoomFor(file, channels.values(), startup.commit().ledgers());
     joinAll(List.of(file));
   }

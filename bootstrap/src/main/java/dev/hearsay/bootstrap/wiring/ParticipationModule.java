@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.ledger.ChannelFile;
@@ -44,12 +45,16 @@ public final class ParticipationModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    bind(ParticipationStore.class).toInstance(new ParticipationFiles(commands, ChannelFile::read));
+    bind(ParticipationStore.class)
+        .toInstance(
+            new ParticipationFiles(
+                commands, file -> ChannelFile.read(file, SignatureProvider::hashNamed)));
     bind(JoinBlockSource.class)
         .toInstance(
             joinBlocks == null
                 ? JoinBlockSource.none()
-                : new JoinBlockDirectory(joinBlocks, ChannelFile::read));
+                : new JoinBlockDirectory(
+                    joinBlocks, file -> ChannelFile.read(file, SignatureProvider::hashNamed)));
   }
 
   @Provides

@@ -92,7 +92,7 @@ abstract class NodeFixture {
 
   /** Returns the orderer, ready to sign the block after a configuration block. */
   BlockMaker ordererAfter(ChannelFile last) {
-    BlockHeadline head = last.headline();
+    BlockHeadline head = BlockHeadline.of(last.block()).orElseThrow();
     return folder
         .blockMaker(last.channel())
         .after(head.number(), head.hash(), head.lastConfiguration());

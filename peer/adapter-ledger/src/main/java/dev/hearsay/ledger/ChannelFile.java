@@ -4,19 +4,21 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.peer.commit.ConfigurationPool;
 import dev.hearsay.peer.commit.LoadedJoinBlock;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileNames;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.FileKind;
 import dev.hearsay.wire.config.GenesisBlocks;
+import dev.hearsay.wire.config.HashedBlock;
 import dev.hearsay.wire.config.NewChannel;
 import dev.hearsay.wire.config.UnusableConfigException;
 import dev.hearsay.wire.der.BoundedFile;
@@ -31,18 +33,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file that contains a channel's join block, which is either the genesis block or a later
  * configuration block. The block's signatures are not verified.
  *
- * @param file the path of the file
- * @param headline the block's number and hash
- * @param config the configuration in the block
+ * <p>The block is not kept in memory. Its data hash is checked with SHA-256 or, in a fork of
+ * Fabric, with the function that its configuration specifies. The caller supplies such functions,
+ * so that this adapter needs no crypto library.
  */
-public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig config)
-    implements JoinBlock {
+public final class ChannelFile implements JoinBlock {
   private static final int NONCE_BYTES = 24;
   private static final int MAX_BYTES = 100 << 20;
 
@@ -56,6 +59,19 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
       "specify the channel's genesis block, or the block from 'peer channel fetch config'";
   private static final String FIX = "fetch it again, for example with 'peer channel fetch config'";
 
+  private final Path file;
+  private final HashedBlock header;
+  private final ChannelConfig config;
+  private final HashFunctions functions;
+
+  private ChannelFile(
+      Path file, HashedBlock header, ChannelConfig config, HashFunctions functions) {
+    this.file = file;
+    this.header = header;
+    this.config = config;
+    this.functions = functions;
+  }
+
   /**
    * Creates the genesis block of a new channel, checks that a node can read it, and writes it to a
    * file. The file appears only once it is complete.
@@ -67,16 +83,17 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    */
   @InternalApi
   public static ChannelFile create(Path file, NewChannel channel) {
-    return create(file, channel, HashFunction.SHA256);
+    return create(file, channel, HashFunction.SHA256, HashFunctions.NONE);
   }
 
   /** Creates the genesis block file for a new channel whose blocks use the given hash function. */
   @InternalApi
-  public static ChannelFile create(Path file, NewChannel channel, HashFunction hash) {
+  public static ChannelFile create(
+      Path file, NewChannel channel, HashFunction hash, HashFunctions functions) {
     byte[] nonce = new byte[NONCE_BYTES];
     new SecureRandom().nextBytes(nonce);
     Bytes block = GenesisBlocks.write(channel, Instant.now(), Bytes.wrap(nonce), hash);
-    ChannelFile created = read(channel.name(), file, block);
+    ChannelFile created = read(channel.name(), file, block, functions);
     try {
       writeNew(file, block);
     } catch (FileAlreadyExistsException e) {
@@ -133,7 +150,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    *     block for the channel
    */
   @InternalApi
-  public static ChannelFile named(String option, String text) {
+  public static ChannelFile named(String option, String text, HashFunctions functions) {
     int equals = text.indexOf('=');
     if (equals < 1 || equals == text.length() - 1) {
       throw new SetupException(
@@ -141,28 +158,39 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
               .formatted(option, text, option));
     }
     Path file = Path.of(text.substring(equals + 1));
-    return read(ChannelId.of(text.substring(0, equals)), file, content(file));
+    return read(ChannelId.of(text.substring(0, equals)), file, content(file), functions);
   }
 
   /**
-   * Reads a join block file, regardless of which channel it belongs to.
+   * Reads a join block file, regardless of which channel it belongs to. If the block's network does
+   * not use SHA-256, the data hash is not checked, and the block has no {@link #hash}.
    *
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
    *     block
    */
   public static ChannelFile read(Path file) {
-    return read(file, content(file));
+    return read(file, HashFunctions.NONE);
   }
 
   /**
-   * Reads a join block into memory. Unlike {@link #read}, this method reads the file only once, so
-   * the file can be a pipe.
+   * Reads a join block file of a network that uses SHA-256 or one of the given hash functions.
    *
-   * @throws SetupException in the same cases as {@link #read}
+   * @throws SetupException in the same cases as {@link #read(Path)}
    */
   @InternalApi
-  public static JoinBlock load(Path file) {
-    return parse(file.toString(), content(file));
+  public static ChannelFile read(Path file, HashFunctions functions) {
+    return read(file, content(file), functions);
+  }
+
+  /**
+   * Reads a join block into memory. Unlike {@link #read(Path)}, this method reads the file only
+   * once, so the file can be a pipe.
+   *
+   * @throws SetupException in the same cases as {@link #read(Path)}
+   */
+  @InternalApi
+  public static JoinBlock load(Path file, HashFunctions functions) {
+    return parse(file.toString(), content(file), functions);
   }
 
   /**
@@ -172,10 +200,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    * @throws SetupException if the stream does not contain a complete configuration block
    */
   @InternalApi
-  public static JoinBlock load(String source, InputStream in) {
+  public static JoinBlock load(String source, InputStream in, HashFunctions functions) {
     try {
       // Anything longer is cut off, and is then reported as truncated.
-      return parse(source, Bytes.wrap(in.readNBytes(maxBytes())));
+      return parse(source, Bytes.wrap(in.readNBytes(maxBytes())), functions);
     } catch (IOException e) {
       throw new SetupException("%s: cannot be read (%s)".formatted(source, e.getMessage()), e);
     }
@@ -188,40 +216,44 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    * @throws SetupException if the data is not a complete configuration block
    */
   @InternalApi
-  public static JoinBlock parse(String source, Bytes block) {
-    return new LoadedJoinBlock(read(Path.of(source), block).config(), block, source);
+  public static JoinBlock parse(String source, Bytes block, HashFunctions functions) {
+    return new LoadedJoinBlock(read(Path.of(source), block, functions).config(), block, source);
   }
 
-  private static ChannelFile read(ChannelId channel, Path file, Bytes block) {
-    BlockHeadline headline = headline(file, block);
-    if (!headline.channel().equals(channel)) {
+  private static ChannelFile read(
+      ChannelId channel, Path file, Bytes block, HashFunctions functions) {
+    HashedBlock header = check(file, block, functions);
+    ChannelId actual = header.summary().channel();
+    if (!actual.equals(channel)) {
       throw new SetupException(
           "%s: the block belongs to channel '%s', not to '%s'; use %s=%s, or specify another file"
-              .formatted(file, headline.channel(), channel, headline.channel(), file));
+              .formatted(file, actual, channel, actual, file));
     }
-    return new ChannelFile(file, headline, config(file, headline, block));
+    return new ChannelFile(file, header, readConfig(file, header, block), functions);
   }
 
-  private static ChannelFile read(Path file, Bytes block) {
-    BlockHeadline headline = headline(file, block);
-    return new ChannelFile(file, headline, config(file, headline, block));
+  private static ChannelFile read(Path file, Bytes block, HashFunctions functions) {
+    HashedBlock header = check(file, block, functions);
+    return new ChannelFile(file, header, readConfig(file, header, block), functions);
   }
 
   /** Checks that a file contains a complete block from a channel that peers can join. */
-  private static BlockHeadline headline(Path file, Bytes block) {
+  private static HashedBlock check(Path file, Bytes block, HashFunctions functions) {
     if (block.isEmpty()) {
       throw error(file, "empty, so the block was lost, damaged or truncated");
     }
-    BlockHeadline headline = BlockHeadline.of(block).orElseThrow(() -> noBlock(file, block));
-    if (headline.number() != 0 && headline.signatures() == 0) {
-      throw error(file, "block " + Long.toUnsignedString(headline.number()) + " has no signature");
+    HashedBlock header =
+        HashedBlock.ofAnyNetwork(block, functions).orElseThrow(() -> noBlock(file, block));
+    BlockSummary summary = header.summary();
+    if (summary.number() != 0 && summary.signatures() == 0) {
+      throw error(file, "block " + Long.toUnsignedString(summary.number()) + " has no signature");
     }
     if (ConfigBlocks.isOfSystemChannel(block)) {
       throw new SetupException(
           "%s: the block belongs to '%s', the orderer system channel, which peers cannot join; %s"
-              .formatted(file, headline.channel(), CORRECT_FILE_HINT));
+              .formatted(file, summary.channel(), CORRECT_FILE_HINT));
     }
-    return headline;
+    return header;
   }
 
   private static SetupException noBlock(Path file, Bytes content) {
@@ -232,14 +264,16 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
         .orElseGet(() -> error(file, "not a block, or damaged or truncated"));
   }
 
-  private static ChannelConfig config(Path file, BlockHeadline headline, Bytes block) {
+  private static ChannelConfig readConfig(Path file, HashedBlock header, Bytes block) {
     try {
       return ConfigBlocks.read(block)
           .orElseThrow(() ->
               new SetupException(
                   "%s: block %s contains no configuration; %s"
                       .formatted(
-                          file, Long.toUnsignedString(headline.number()), CORRECT_FILE_HINT)));
+                          file,
+                          Long.toUnsignedString(header.summary().number()),
+                          CORRECT_FILE_HINT)));
     } catch (UnusableConfigException unusable) {
       throw new SetupException(
           "%s: the configuration cannot be used: %s; specify the latest configuration block from 'peer channel fetch config'; if this is the latest block, a channel administrator must change the configuration"
@@ -288,7 +322,30 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   /** Returns an equal object whose MSPs are shared with the other users of a pool. */
   @InternalApi
   public ChannelFile sharing(ConfigurationPool pool) {
-    return new ChannelFile(file, headline, pool.share(config));
+    return new ChannelFile(file, header, pool.share(config), functions);
+  }
+
+  /** Returns the path of the file. */
+  public Path file() {
+    return file;
+  }
+
+  /** Returns the block number (unsigned). */
+  public long number() {
+    return header.summary().number();
+  }
+
+  /**
+   * Returns the header hash, which the next block stores as its previous hash. The result has no
+   * bytes if the network's hash function is unavailable.
+   */
+  public Bytes hash() {
+    return header.hash();
+  }
+
+  @Override
+  public ChannelConfig config() {
+    return config;
   }
 
   /**
@@ -299,7 +356,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   @Override
   public Bytes block() {
     Bytes block = content(file);
-    if (!BlockHeadline.of(block).filter(headline::equals).isPresent()) {
+    if (!HashedBlock.ofAnyNetwork(block, functions).filter(header::equals).isPresent()) {
       throw new SetupException(file + ": the file has changed; restart the node");
     }
     return block;
@@ -308,5 +365,23 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   @Override
   public String source() {
     return file.toString();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ChannelFile that
+        && file.equals(that.file)
+        && header.equals(that.header)
+        && config.equals(that.config);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(file, header, config);
+  }
+
+  @Override
+  public String toString() {
+    return source();
   }
 }

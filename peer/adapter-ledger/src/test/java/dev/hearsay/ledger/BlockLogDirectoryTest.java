@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
@@ -46,8 +47,7 @@ class BlockLogDirectoryTest {
     genesis = network.channels("mychannel").getFirst();
     folder = temporary.resolve("ledgers");
     log = folder.resolve("mychannel.blocks");
-    BlockMaker orderer =
-        network.blockMaker(ChannelId.of("mychannel")).after(0, genesis.headline().hash(), 0);
+    BlockMaker orderer = network.blockMaker(ChannelId.of("mychannel")).after(0, genesis.hash(), 0);
     Bytes first = orderer.next(10).serialized();
     configuration = orderer.next(10).serialized();
     open().close();
@@ -76,7 +76,10 @@ class BlockLogDirectoryTest {
     byte[] before = Files.readAllBytes(log);
     Files.delete(genesis.file());
     genesis =
-        ChannelFile.named("--channel", network.channel("mychannel", network.firstOrgInChannel()));
+        ChannelFile.named(
+            "--channel",
+            network.channel("mychannel", network.firstOrgInChannel()),
+            SignatureProvider::hashNamed);
 
     assertThatThrownBy(this::open)
         .isInstanceOf(SetupException.class)
@@ -97,8 +100,7 @@ class BlockLogDirectoryTest {
     Files.write(log, bytes);
 
     try (Committer ledger = open()) {
-      assertThat(ledger.position())
-          .isEqualTo(new Committer.Position(1, genesis.headline().hash(), 0));
+      assertThat(ledger.position()).isEqualTo(new Committer.Position(1, genesis.hash(), 0));
     }
     assertThat(aside()).hasBinaryContent(bytes);
   }
@@ -144,8 +146,7 @@ class BlockLogDirectoryTest {
   /** Replaces the log with one that has blocks 0 to 5, and returns blocks 1 to 5. */
   private List<Bytes> storeOrdinaryBlocks() {
     BlockLog.delete(log);
-    BlockMaker orderer =
-        network.blockMaker(ChannelId.of("mychannel")).after(0, genesis.headline().hash(), 0);
+    BlockMaker orderer = network.blockMaker(ChannelId.of("mychannel")).after(0, genesis.hash(), 0);
     List<Bytes> blocks = Stream.generate(() -> orderer.next(10).serialized()).limit(5).toList();
     try (Ledger ledger =
         new BlockLogDirectory(folder, crypto, new FabricBlockFormat()).open(genesis)) {

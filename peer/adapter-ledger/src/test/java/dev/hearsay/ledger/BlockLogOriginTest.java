@@ -44,7 +44,7 @@ class BlockLogOriginTest {
   }
 
   private static BlockMaker after(ChannelFile start, BlockMaker maker) {
-    return maker.after(start.headline().number(), start.headline().hash(), 0);
+    return maker.after(start.number(), start.hash(), 0);
   }
 
   private SampleNetwork otherNetwork() throws IOException {

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.wire.BlockHashes;
+import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.Config;
 import dev.hearsay.wire.common.ConfigEnvelope;
@@ -57,7 +62,8 @@ class ChannelFileTest {
   }
 
   private static void assertRejected(String channel, Path file, String... parts) {
-    assertThatThrownBy(() -> ChannelFile.named("--channel", channel + "=" + file))
+    assertThatThrownBy(() ->
+            ChannelFile.named("--channel", channel + "=" + file, SignatureProvider::hashNamed))
         .isInstanceOf(SetupException.class)
         .hasMessageContainingAll(parts)
         .hasMessageStartingWith(file + ": ")
@@ -67,11 +73,12 @@ class ChannelFileTest {
 
   @Test
   void readsAGenesisBlock() {
-    ChannelFile file = ChannelFile.named("--channel", "mychannel=" + genesis);
+    ChannelFile file =
+        ChannelFile.named("--channel", "mychannel=" + genesis, SignatureProvider::hashNamed);
 
     assertThat(file.channel()).isEqualTo(ChannelId.of("mychannel"));
-    assertThat(file.headline().number()).isZero();
-    assertThat(file.headline().signatures()).isZero();
+    assertThat(file.number()).isZero();
+    assertThat(BlockHeadline.of(file.block()).orElseThrow().signatures()).isZero();
   }
 
   @Test
@@ -98,6 +105,27 @@ class ChannelFileTest {
     bytes[bytes.length / 2] ^= 1;
     assertRejected(
         "mychannel", Files.write(folder.resolve("damaged.block"), bytes), "damaged or truncated");
+  }
+
+  @Test
+  void blockOfAnSm3NetworkIsHashedAndCheckedWithSm3() throws IOException {
+    HashFunction sm3 = SignatureProvider.hashNamed("SM3").orElseThrow();
+    Path file = folder.resolve("sm3.block");
+    ChannelFile created =
+        ChannelFile.create(
+            file,
+            network.newChannel("mychannel", network.firstOrgInChannel()),
+            sm3,
+            SignatureProvider::hashNamed);
+
+    assertThat(created.hash()).isEqualTo(BlockHashes.linkOf(created.block(), sm3).hash());
+    assertThat(ChannelFile.read(file, SignatureProvider::hashNamed)).isEqualTo(created);
+
+    Block.Builder damaged = Block.parseFrom(created.block().toArray()).toBuilder();
+    damaged.getHeaderBuilder().setDataHash(ZeroCopy.toByteString(sm3.hash(Bytes.EMPTY)));
+    Files.write(file, damaged.build().toByteArray());
+    assertRejected("mychannel", file, "damaged or truncated");
+    assertThatThrownBy(created::block).hasMessageContaining("the file has changed");
   }
 
   @Test
@@ -197,7 +225,7 @@ class ChannelFileTest {
   @Test
   void optionNeedsChannelAndFile() {
     for (String text : List.of("mychannel", "mychannel=", "=genesis.block")) {
-      assertThatThrownBy(() -> ChannelFile.named("--channel", text))
+      assertThatThrownBy(() -> ChannelFile.named("--channel", text, SignatureProvider::hashNamed))
           .hasMessageContaining("specify both, as in --channel mychannel=genesis.block");
     }
   }

@@ -41,7 +41,7 @@ class GaplessLedgerTest {
     SampleNetwork network = new SampleNetwork(temporary);
     ChannelFile genesis = network.channels("mychannel").getFirst();
     BlockMaker orderer = network.blockMaker(ChannelId.of("mychannel"));
-    orderer.after(0, genesis.headline().hash(), 0);
+    orderer.after(0, genesis.hash(), 0);
     blocks.add(genesis.block());
     for (int i = 1; i < BLOCKS; i++) {
       blocks.add(orderer.next(10).serialized());

@@ -40,11 +40,7 @@ class LongChannelNameTest {
   }
 
   private static Bytes firstBlock(ChannelFile channel) {
-    return network
-        .blockMaker(channel.channel())
-        .after(0, channel.headline().hash(), 0)
-        .next(100)
-        .serialized();
+    return network.blockMaker(channel.channel()).after(0, channel.hash(), 0).next(100).serialized();
   }
 
   private LedgerStore store() {

@@ -5,7 +5,6 @@ package dev.hearsay.testkit.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.crypto.algorithm.Sm2;
-import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
@@ -17,6 +16,7 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.wire.BlockHashes;
 import dev.hearsay.wire.HashFunction;
 import java.nio.file.Path;
 import java.time.Clock;

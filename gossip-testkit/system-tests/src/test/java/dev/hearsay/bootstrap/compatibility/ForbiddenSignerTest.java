@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.peer.configupdate.ConfigDecision;
@@ -206,7 +207,8 @@ class ForbiddenSignerTest {
   }
 
   private JoinBlock genesis(String channel) {
-    return ChannelFile.load(DataDirectory.channels(data).resolve(channel + ".block"));
+    return ChannelFile.load(
+        DataDirectory.channels(data).resolve(channel + ".block"), SignatureProvider::hashNamed);
   }
 
   private Bytes block(JoinBlock genesis, long number) {

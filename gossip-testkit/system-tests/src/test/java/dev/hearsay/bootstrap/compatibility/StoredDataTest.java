@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.BackfillableLedger;
@@ -68,7 +69,8 @@ class StoredDataTest {
   })
   void everyBlockIsReadWithoutAWarning(String release, long firstVerified) throws IOException {
     unpack("data-" + release + ".zip", data);
-    JoinBlock joined = ChannelFile.load(onlyFileIn(DataDirectory.channels(data)));
+    JoinBlock joined =
+        ChannelFile.load(onlyFileIn(DataDirectory.channels(data)), SignatureProvider::hashNamed);
 
     try (BackfillableLedger ledger = (BackfillableLedger) openLedger(data, joined)) {
       openStore(data).close();
@@ -89,7 +91,8 @@ class StoredDataTest {
   void blocksAndPrivateDataAreReadWithoutAWarning(String release, long firstApproval)
       throws IOException {
     unpack("data-" + release + ".zip", data);
-    JoinBlock genesis = ChannelFile.load(data.resolve("mychannel.block"));
+    JoinBlock genesis =
+        ChannelFile.load(data.resolve("mychannel.block"), SignatureProvider::hashNamed);
     Path directory =
         DataDirectory.find(data.resolve("data"), 25111, "Org1MSP", data.resolve("msp"));
 

@@ -69,7 +69,10 @@ class ChangingOrderersInteropTest {
       NodeRuntime runtime = closer.register(new NodeRuntime());
       channels =
           closer.register(
-              new ChannelManager(List.of(ChannelFile.parse("genesis", cluster.genesis()))));
+              new ChannelManager(
+                  List.of(
+                      ChannelFile.parse(
+                          "genesis", cluster.genesis(), SignatureProvider::hashNamed))));
       Endpoint endpoint = Endpoint.of("peer", 7051);
       Comm alone = new MemoryNetwork(Delivery.immediate()).join("peer", endpoint);
       Module adapters =

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.ChannelFile;
@@ -64,7 +65,7 @@ class UpgradeTest {
         NetworkPerClass.emptyFolder("UpgradeTest-%s-%s".formatted(transport, blockBytes));
     SampleNetwork network = new SampleNetwork(directory, NODES);
     String channel = network.channel(CHANNEL.toString(), network.firstOrgInChannel());
-    Path genesis = ChannelFile.named("--channel", channel).file();
+    Path genesis = ChannelFile.named("--channel", channel, SignatureProvider::hashNamed).file();
     List<HearsayPeer> nodes = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
       List<Endpoint> bootstrap = nodes.stream().map(HearsayPeer::endpoint).toList();

@@ -92,7 +92,7 @@ class JoinAndLeaveTest extends NodeFixture {
             .configuring(NewConfigurations.after(last.block(), change, folder.administrators()))
             .serialized();
     return ChannelFile.read(
-        Files.write(temporary.resolve("config" + last.headline().number()), block.toArray()));
+        Files.write(temporary.resolve("config" + last.number()), block.toArray()));
   }
 
   static ConfigGroup.Builder withoutFirstOrg(ConfigGroup.Builder root) {

@@ -61,7 +61,7 @@ class LaterConfigurationTest extends NodeFixture {
   /** Makes an orderer continue the chain. */
   private BlockMaker next(BlockMaker by) {
     BlockHeadline last =
-        blocks.isEmpty() ? genesis.headline() : BlockHeadline.of(blocks.getLast()).orElseThrow();
+        BlockHeadline.of(blocks.isEmpty() ? genesis.block() : blocks.getLast()).orElseThrow();
     return by.after(last.number(), last.hash(), last.lastConfiguration());
   }
 

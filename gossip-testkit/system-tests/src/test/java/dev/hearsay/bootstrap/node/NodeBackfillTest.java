@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
@@ -38,7 +39,10 @@ class NodeBackfillTest extends NodeFixture {
   @BeforeEach
   void createChain() throws IOException {
     genesis =
-        ChannelFile.named("--channel", folder.channel("mychannel", folder.firstOrgInChannel()));
+        ChannelFile.named(
+            "--channel",
+            folder.channel("mychannel", folder.firstOrgInChannel()),
+            SignatureProvider::hashNamed);
     BlockMaker orderer = ordererAfter(genesis);
     try (BlockLog log = BlockLog.open(temporary.resolve("source.log"), 1)) {
       for (long number = 1; number <= OLD_BLOCKS; number++) {

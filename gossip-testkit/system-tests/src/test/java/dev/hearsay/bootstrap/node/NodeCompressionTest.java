@@ -8,6 +8,7 @@ import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
@@ -30,7 +31,10 @@ class NodeCompressionTest extends NodeFixture {
   void storedBlockIsSentCompressedUnlessTheSettingIsOff(String setting, boolean isPlain)
       throws IOException, InterruptedException {
     ChannelFile genesis =
-        ChannelFile.named("--channel", folder.channel("mychannel", folder.firstOrgInChannel()));
+        ChannelFile.named(
+            "--channel",
+            folder.channel("mychannel", folder.firstOrgInChannel()),
+            SignatureProvider::hashNamed);
     Bytes block = ordererAfter(genesis).next("certificate ".repeat(10_000)).serialized();
     Path file = temporary.resolve("source.log");
     try (BlockLog log = BlockLog.open(file, 1)) {

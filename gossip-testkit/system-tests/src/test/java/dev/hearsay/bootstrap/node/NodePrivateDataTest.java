@@ -17,6 +17,7 @@ import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
@@ -66,7 +67,8 @@ class NodePrivateDataTest extends NodeFixture {
         ChannelFile.named(
             "--channel",
             folder.channel(
-                "mychannel", folder.firstOrgInChannel(first), folder.secondOrgInChannel()));
+                "mychannel", folder.firstOrgInChannel(first), folder.secondOrgInChannel()),
+            SignatureProvider::hashNamed);
     endorser = visible(folder, "endorser.yaml");
     keeper = visible(folder.configureSecondPeer(), "keeper.yaml");
     outsider = visible(folder.configureSecondOrgPeer(), "outsider.yaml");

@@ -13,6 +13,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -80,7 +81,7 @@ class ReconfigurationTest extends NodeFixture {
   }
 
   private static ChannelFile file(String option) {
-    return ChannelFile.named("--channel", option);
+    return ChannelFile.named("--channel", option, SignatureProvider::hashNamed);
   }
 
   /** Publishes the configuration after a change to which all administrators agree. */
@@ -253,7 +254,7 @@ class ReconfigurationTest extends NodeFixture {
 
   @Test
   void missingConfigurationIsLoggedOnce() throws InterruptedException {
-    orderer.after(0, genesis.headline().hash(), 1);
+    orderer.after(0, genesis.hash(), 1);
     try (LogCapture log = new LogCapture("hearsay.node")) {
       admin.publish(CHANNEL, orderer.next(10).serialized());
       admin.publish(CHANNEL, orderer.next(10).serialized());

@@ -173,7 +173,7 @@ class StalledChannelTest {
 
     /** Returns a block that removes the node's organization from the channel. */
     private Bytes removal(List<SigningIdentity> signers) {
-      BlockHeadline head = genesis.headline();
+      BlockHeadline head = BlockHeadline.of(genesis.block()).orElseThrow();
       return folder
           .blockMaker(CHANNEL)
           .after(head.number(), head.hash(), head.lastConfiguration())

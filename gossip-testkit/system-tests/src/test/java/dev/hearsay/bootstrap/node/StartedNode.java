@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
@@ -28,7 +29,8 @@ public final class StartedNode {
   public static NodeProcess of(Path configuration, String channel, GossipMetrics listener) {
     return NodeProcess.start(
         new PeerSettingsReader().read(configuration),
-        NodeOptions.joining(List.of(ChannelFile.named("--channel", channel))),
+        NodeOptions.joining(
+            List.of(ChannelFile.named("--channel", channel, SignatureProvider::hashNamed))),
         List.of(new ListenerModule(List.of(listener))));
   }
 
@@ -38,7 +40,10 @@ public final class StartedNode {
     return NodeProcess.start(
         new PeerSettingsReader().read(configuration),
         new NodeOptions(
-            List.of(ChannelFile.named("--channel", channel)), blockLog, null, List.of()),
+            List.of(ChannelFile.named("--channel", channel, SignatureProvider::hashNamed)),
+            blockLog,
+            null,
+            List.of()),
         List.of(new ListenerModule(List.of(listener))));
   }
 }

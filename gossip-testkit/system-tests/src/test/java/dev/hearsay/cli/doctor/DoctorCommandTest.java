@@ -12,6 +12,7 @@ import dev.hearsay.bootstrap.node.SampleOrderer;
 import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
@@ -381,7 +382,7 @@ class DoctorCommandTest {
   }
 
   private static Bytes genesis() {
-    return ChannelFile.named("--channel", channel).block();
+    return ChannelFile.named("--channel", channel, SignatureProvider::hashNamed).block();
   }
 
   /** The first block after the genesis block. */
@@ -392,7 +393,10 @@ class DoctorCommandTest {
   }
 
   private static Bytes firstBlock(String mspId, Path signer) {
-    return BlockMaker.open(mspId, signer, ChannelFile.named("--channel", channel).file())
+    return BlockMaker.open(
+            mspId,
+            signer,
+            ChannelFile.named("--channel", channel, SignatureProvider::hashNamed).file())
         .next("transaction")
         .serialized();
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
@@ -100,7 +101,8 @@ class ChannelCreateCommandTest {
   }
 
   private static ChannelFile read(String file) {
-    return ChannelFile.named("--channel", "mychannel=" + folder.resolve(file));
+    return ChannelFile.named(
+        "--channel", "mychannel=" + folder.resolve(file), SignatureProvider::hashNamed);
   }
 
   /** Returns the output of a command that must have succeeded. */

@@ -58,6 +58,7 @@ import dev.hearsay.peer.delivery.RequestSigner;
 import dev.hearsay.peer.startup.FullNode;
 import dev.hearsay.peer.startup.NodeStartup;
 import dev.hearsay.peer.startup.StartupPlan;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.ProtobufCodec;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
@@ -571,7 +572,9 @@ public final class NodeBuilder {
 
     ConfigurationPool pool = new ConfigurationPool();
     for (Channel channel : channels) {
-      ChannelFile file = ChannelFile.read(channel.file()).sharing(pool);
+      // A method reference would load Bouncy Castle, which a SHA-256 block does not need.
+      HashFunctions functions = name -> SignatureProvider.hashNamed(name);
+      ChannelFile file = ChannelFile.read(channel.file(), functions).sharing(pool);
       var consumer =
           new Callbacks.OfChannel(channel.blocks(), channel.gaps(), channel.hasOwnLedger());
       if (consumers.putIfAbsent(file.channel(), consumer) != null) {

@@ -14,6 +14,7 @@ import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -81,7 +82,7 @@ final class MisuseWarningsTest {
     gossip(publisher, 1, next());
     assertThat(warnings("block 0")).isEmpty();
 
-    Bytes genesis = ChannelFile.load(network.genesis()).block();
+    Bytes genesis = ChannelFile.load(network.genesis(), SignatureProvider::hashNamed).block();
     gossip(publisher, 0, genesis);
     gossip(publisher, 0, genesis);
 

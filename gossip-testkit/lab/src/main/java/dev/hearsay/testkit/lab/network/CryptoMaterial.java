@@ -98,7 +98,11 @@ final class CryptoMaterial {
             network.ordererOrganizations().stream()
                 .map(org -> folder(org).ordering(List.of()))
                 .toList());
-    return ChannelFile.create(folder.resolve(channel + ".block"), created, signatures.hash());
+    return ChannelFile.create(
+        folder.resolve(channel + ".block"),
+        created,
+        signatures.hash(),
+        SignatureProvider::hashNamed);
   }
 
   private static OrganizationFiles folder(Organization organization) {
@@ -122,7 +126,7 @@ final class CryptoMaterial {
         SigningIdentity.open(orderer.mspFolder(), ORDERERS, signatures, Instant.now());
     BlockMaker maker =
         new BlockMaker(channel.channel(), identity, new SplittableRandom(BLOCK_SEED))
-            .after(GENESIS, channel.headline().hash(), GENESIS);
+            .after(GENESIS, channel.hash(), GENESIS);
     if (clients == 0) {
       return payloadBytes -> payload(maker.next(payloadBytes));
     }

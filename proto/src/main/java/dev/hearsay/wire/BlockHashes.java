@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.crypto.block;
+package dev.hearsay.wire;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.SerializedBlocks;
-import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockHeader;
 import dev.hearsay.wire.der.Der;
@@ -60,13 +57,14 @@ public final class BlockHashes {
   }
 
   /** Returns whether the data hash in the header matches the block's transactions. */
-  static boolean hasValidDataHash(Block block, HashFunction function) {
+  public static boolean hasValidDataHash(Block block, HashFunction function) {
     Bytes[] transactions =
         block.getData().getDataList().stream().map(ZeroCopy::toBytes).toArray(Bytes[]::new);
     return function.hash(transactions).equals(ZeroCopy.toBytes(block.getHeader().getDataHash()));
   }
 
-  static Bytes headerBytes(BlockHeader header) {
+  /** Returns the bytes of a parsed header that are hashed and signed. */
+  public static Bytes headerBytes(BlockHeader header) {
     return headerBytes(
         header.getNumber(),
         ZeroCopy.toBytes(header.getPreviousHash()),
