@@ -45,8 +45,8 @@ record ClientChannels(
   /** The initial window of a shared connection's streams, which usually carry only a header. */
   private static final int SHARED_STREAM_WINDOW = 32 * 1024;
 
-  /** A gRPC channel, and the resolver that knows how far its attempt to connect has come. */
-  record Channel(ManagedChannel grpc, EndpointResolver resolver) {}
+  /** A gRPC channel, and the progress of its attempt to connect. */
+  record Channel(ManagedChannel grpc, ConnectProgress progress) {}
 
   /**
    * Creates a gRPC channel without connecting it.
@@ -127,6 +127,8 @@ record ClientChannels(
       Consumer<NioSocketChannel> tuning) {
     EndpointResolver resolver =
         new EndpointResolver(endpoint, proxy, transports, connectTimeout, order);
+    ConnectProgress progress =
+        new ConnectProgress(resolver, transports.silentAddresses(), connectTimeout);
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(endpoint.text()).nameResolverFactory(resolver.factory());
     if (tls == null) {
@@ -137,7 +139,7 @@ record ClientChannels(
     }
     ManagedChannel channel =
         builder
-            .channelFactory(() -> newSocket(resolver, tuning))
+            .channelFactory(() -> newSocket(progress, tuning))
             .eventLoopGroup(transports.eventLoops())
             .directExecutor()
             .offloadExecutor(transports.blocking())
@@ -150,7 +152,7 @@ record ClientChannels(
             .keepAliveTimeout(keepaliveTimeout.toNanos(), TimeUnit.NANOSECONDS)
             .keepAliveWithoutCalls(true)
             .build();
-    return new Channel(channel, resolver);
+    return new Channel(channel, progress);
   }
 
   private static SslContext withServerName(SslContext tls, Endpoint server) {
@@ -165,8 +167,9 @@ record ClientChannels(
   }
 
   private static NioSocketChannel newSocket(
-      EndpointResolver resolver, Consumer<NioSocketChannel> tuning) {
-    NioSocketChannel socket = resolver.newSocket();
+      ConnectProgress progress, Consumer<NioSocketChannel> tuning) {
+    NioSocketChannel socket = new NioSocketChannel();
+    progress.watch(socket);
     tuning.accept(socket);
     return socket;
   }

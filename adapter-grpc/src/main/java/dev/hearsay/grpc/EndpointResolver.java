@@ -4,23 +4,13 @@ package dev.hearsay.grpc;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
 import dev.hearsay.net.NameLookups;
-import dev.hearsay.pki.FailureText;
 import dev.hearsay.pki.TlsName;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
-import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
-import io.grpc.netty.shaded.io.netty.handler.proxy.ProxyHandler;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -32,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn.
+ * If the endpoint is reached through a proxy, the proxy's name is resolved instead.
  *
  * <p>gRPC's built-in resolver has two problems. It rejects host names that {@link URI} cannot
- * parse, such as {@code peer0_org1}. It also lets the first address use up the entire connect
- * timeout, so if that address does not respond, the others are never tried.
+ * parse, such as {@code peer0_org1}. It also does not reveal the number of addresses, which {@link
+ * ConnectProgress} needs to divide the connect timeout among them.
  */
 final class EndpointResolver extends NameResolver {
 
@@ -44,27 +35,18 @@ final class EndpointResolver extends NameResolver {
   private final Endpoint endpoint;
   private final HttpsProxy proxy;
 
-  /** The next hop, which is either the endpoint or the proxy. */
-  private final Endpoint next;
+  /** The host to connect to, which is either the endpoint or the proxy. */
+  private final Endpoint nextHop;
 
   private final GrpcTransports transports;
   private final Duration timeout;
   private final DialOrder order;
   private final String authority;
-  private volatile int addresses = 1;
+
+  // The state of the lookup is read by ConnectProgress, on other threads.
   private volatile @Nullable Future<?> lookup;
   private volatile boolean isLookupSlow;
-
-  /** The handler that asks the proxy for a tunnel on the latest socket, if there is a proxy. */
-  private volatile @Nullable ProxyHandler tunnel;
-
-  /** The latest address that accepted a connection. */
-  private volatile @Nullable SocketAddress connected;
-
-  /** The handlers of the latest socket that has connected. */
-  private volatile @Nullable ChannelPipeline handlers;
-
-  private volatile boolean hasSkippedSilence;
+  private volatile int addressCount = 1;
 
   /**
    * Creates a resolver for one gRPC channel to {@code endpoint}.
@@ -90,10 +72,10 @@ final class EndpointResolver extends NameResolver {
     }
     this.endpoint = endpoint;
     this.proxy = proxy;
-    this.next = proxy.isFor(endpoint) ? proxy.endpoint() : endpoint;
+    this.nextHop = proxy.isFor(endpoint) ? proxy.endpoint() : endpoint;
     this.transports = transports;
     this.timeout = timeout;
-    this.order = next.equals(endpoint) ? order : DialOrder.AS_RESOLVED;
+    this.order = nextHop.equals(endpoint) ? order : DialOrder.AS_RESOLVED;
     this.authority = authorityOf(Endpoint.of(TlsName.of(endpoint.host()), endpoint.port()));
   }
 
@@ -107,39 +89,29 @@ final class EndpointResolver extends NameResolver {
     return known ? endpoint.text() : endpoint.host();
   }
 
-  /** Creates a socket for one address, which gets its share of the timeout. */
-  NioSocketChannel newSocket() {
-    NioSocketChannel socket = new NioSocketChannel();
-    var ignored =
-        socket
-            .config()
-            .setConnectTimeoutMillis((int) DialOrder.shareOf(timeout, addresses).toMillis());
-    socket.pipeline().addFirst(new ConnectObserver());
-    return socket;
+  /** Returns the host to connect to, which is either the endpoint or the proxy. */
+  Endpoint nextHop() {
+    return nextHop;
   }
 
-  private final class ConnectObserver extends ChannelOutboundHandlerAdapter {
-    @Override
-    public void connect(
-        ChannelHandlerContext context,
-        SocketAddress remote,
-        SocketAddress local,
-        ChannelPromise promise) {
-      tunnel = context.pipeline().get(ProxyHandler.class);
-      var ignored =
-          context
-              .connect(remote, local, promise)
-              .addListener(connect -> {
-                if (connect.isSuccess()) {
-                  transports.silentAddresses().answered(remote);
-                  connected = remote;
-                  handlers = context.pipeline();
-                } else if (connect.cause() instanceof ConnectTimeoutException) {
-                  transports.silentAddresses().timedOut(remote);
-                  hasSkippedSilence = true;
-                }
-              });
-    }
+  boolean usesProxy() {
+    return !nextHop.equals(endpoint);
+  }
+
+  /** Returns whether the lookup has started but not finished. */
+  boolean isLookupPending() {
+    Future<?> started = lookup;
+    return started != null && !started.isDone();
+  }
+
+  /** Returns whether the lookup has taken longer than {@link NameLookups#slowAfter}. */
+  boolean isLookupSlow() {
+    return isLookupSlow;
+  }
+
+  /** Returns the number of resolved addresses, or 1 if the lookup has not succeeded. */
+  int addressCount() {
+    return addressCount;
   }
 
   /** Returns the name that gRPC checks the server's certificate against. */
@@ -167,7 +139,8 @@ final class EndpointResolver extends NameResolver {
 
   private CompletableFuture<InetAddress[]> lookUp() {
     CompletableFuture<Void> slow = new CompletableFuture<>();
-    CompletableFuture<InetAddress[]> found = transports.lookups().lookUp(next.hostToDial(), slow);
+    CompletableFuture<InetAddress[]> found =
+        transports.lookups().lookUp(nextHop.hostToDial(), slow);
     if (!found.isDone()) {
       Future<?> timer =
           transports.schedule(
@@ -181,63 +154,16 @@ final class EndpointResolver extends NameResolver {
     return found;
   }
 
-  /** Returns the status of a failed call, with the proxy named if the connection failed there. */
-  Status explain(Status status) {
-    return !status.isOk() && isAtProxy()
-        ? Status.fromCode(status.getCode()).withDescription(atProxy(StatusText.of(status)))
-        : status;
-  }
-
-  /**
-   * Records that there is no connection at the end of the connect timeout, and explains why. An
-   * address that had the whole timeout counts as silent, or a frozen server would hide the others.
-   */
-  String onTimeout() {
-    SocketAddress frozen = connected;
-    if (frozen != null && !hasSkippedSilence) {
-      transports.silentAddresses().timedOut(frozen);
-    }
-    return isAtProxy() ? atProxy(timeoutReason()) : timeoutReason();
-  }
-
-  private boolean isAtProxy() {
-    ProxyHandler latest = tunnel;
-    return !next.equals(endpoint) && (latest == null || !latest.isConnected());
-  }
-
-  private String atProxy(String reason) {
-    return "the connection failed at the proxy " + next + ": " + reason;
-  }
-
-  private String timeoutReason() {
-    Future<?> started = lookup;
-    if (started != null && !started.isDone()) {
-      return NameLookups.unfinished(next.host(), timeout);
-    }
-    String reason = "no connection within " + timeout.toMillis() + " ms";
-    if (isLookupSlow) { // The lookup may have left too little time for the TLS handshake.
-      return reason + ", after a slow DNS lookup of " + next.host();
-    }
-    return isInTlsHandshake() ? FailureText.HANDSHAKE_TIMEOUT : reason;
-  }
-
-  /** gRPC adds the TLS handler once the socket, and the tunnel of a proxy, have connected. */
-  private boolean isInTlsHandshake() {
-    ChannelPipeline latest = handlers;
-    SslHandler tls = latest == null ? null : latest.get(SslHandler.class);
-    return tls != null && !tls.handshakeFuture().isDone();
-  }
-
   private StatusOr<List<EquivalentAddressGroup>> resolved(InetAddress[] found) {
-    List<InetSocketAddress> ordered = order.of(found, next.port(), transports.silentAddresses());
-    addresses = ordered.size();
+    List<InetSocketAddress> ordered = order.of(found, nextHop.port(), transports.silentAddresses());
+    addressCount = ordered.size();
     return StatusOr.fromValue(ordered.stream().map(this::reachedAt).toList());
   }
 
   private StatusOr<List<EquivalentAddressGroup>> unresolved(Throwable failure) {
     return StatusOr.fromStatus(
         Status.UNAVAILABLE
-            .withDescription("Unable to resolve host " + next.host())
+            .withDescription("Unable to resolve host " + nextHop.host())
             .withCause(new LookupException(failure.getCause())));
   }
 
@@ -254,7 +180,7 @@ final class EndpointResolver extends NameResolver {
   }
 
   private EquivalentAddressGroup reachedAt(InetSocketAddress socket) {
-    return new EquivalentAddressGroup(next.equals(endpoint) ? socket : proxy.to(endpoint, socket));
+    return new EquivalentAddressGroup(usesProxy() ? proxy.to(endpoint, socket) : socket);
   }
 
   /**

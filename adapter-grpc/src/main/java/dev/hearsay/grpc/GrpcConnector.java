@@ -109,13 +109,13 @@ final class GrpcConnector {
   private final class Attempt implements DialLimiter.Dial {
 
     private final ManagedChannel channel;
-    private final EndpointResolver resolver;
+    private final ConnectProgress progress;
     private final Consumer<Status> result;
     private final AtomicBoolean ended = new AtomicBoolean();
 
     Attempt(ClientChannels.Channel channel, Consumer<Status> result) {
       this.channel = channel.grpc();
-      this.resolver = channel.resolver();
+      this.progress = channel.progress();
       this.result = result;
     }
 
@@ -139,7 +139,7 @@ final class GrpcConnector {
     }
 
     private void onDialTimeout() {
-      end(Status.UNAVAILABLE.withDescription(resolver.onTimeout()));
+      end(Status.UNAVAILABLE.withDescription(progress.onTimeout()));
     }
 
     private void awaitConnection(Future<?> timeout) {
@@ -176,7 +176,7 @@ final class GrpcConnector {
                 channel.enterIdle(); // The next connection uses the other TLS library.
                 var ignored = transports.schedule(Duration.ZERO, Attempt.this::start);
               } else {
-                end(namingPing(resolver.explain(status)));
+                end(namingPing(progress.explain(status)));
               }
             }
           },

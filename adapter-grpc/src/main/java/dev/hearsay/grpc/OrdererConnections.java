@@ -182,7 +182,7 @@ final class OrdererConnections {
     private final Target target;
     private final @Nullable SslContext context;
     private final ManagedChannel channel;
-    private final EndpointResolver resolver;
+    private final ConnectProgress progress;
     private final boolean isShared;
 
     /** The streams that have started on this connection. */
@@ -207,7 +207,7 @@ final class OrdererConnections {
       this.target = target;
       this.context = context;
       this.channel = channel.grpc();
-      this.resolver = channel.resolver();
+      this.progress = channel.progress();
       this.isShared = isShared;
     }
 
@@ -220,7 +220,7 @@ final class OrdererConnections {
     }
 
     String onConnectTimeout() {
-      return resolver.onTimeout();
+      return progress.onTimeout();
     }
 
     void onStarted(DeliverStream stream) {
@@ -253,7 +253,7 @@ final class OrdererConnections {
 
     /** Returns the reason why a stream has ended, given the status that gRPC has reported. */
     Status explain(Status status) {
-      return Objects.requireNonNullElse(dropReason, resolver.explain(status));
+      return Objects.requireNonNullElse(dropReason, progress.explain(status));
     }
 
     private void onRead() {

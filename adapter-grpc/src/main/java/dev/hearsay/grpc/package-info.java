@@ -17,8 +17,8 @@
  * <td>{@code GrpcConnector}; {@code DialLimiter}</td></tr>
  * <tr><td>Fetching blocks from orderers; a single delivery</td>
  * <td>{@link dev.hearsay.grpc.GrpcOrdererClient}; {@code DeliverCall}</td></tr>
- * <tr><td>Host name resolution</td>
- * <td>{@code EndpointResolver}</td></tr>
+ * <tr><td>Host name resolution; the step at which connecting failed</td>
+ * <td>{@code EndpointResolver}; {@code ConnectProgress}</td></tr>
  * <tr><td>The gossip service; its methods and encoding</td>
  * <td>{@link dev.hearsay.grpc.GossipGrpcService}; {@code GossipMethods}</td></tr>
  * <tr><td>The node's own server; its connection limits</td>

@@ -76,8 +76,10 @@ class GrpcConnectorTest {
               transports,
               settings.timeouts().dial(),
               DialOrder.AS_RESOLVED);
+      ConnectProgress progress =
+          new ConnectProgress(resolver, transports.silentAddresses(), settings.timeouts().dial());
       new GrpcConnector(settings, null, transports, direct)
-          .connect(new ClientChannels.Channel(new ClosedChannel(), resolver), results::add);
+          .connect(new ClientChannels.Channel(new ClosedChannel(), progress), results::add);
     }
 
     assertThat(results).extracting(Status::getCode).containsExactly(Status.Code.UNAVAILABLE);
