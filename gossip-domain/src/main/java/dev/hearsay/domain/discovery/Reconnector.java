@@ -20,13 +20,13 @@ import java.util.function.Predicate;
  * alone does not revive the member; that happens when a newer heartbeat from the member arrives.
  * Members that are not allowed to learn about this node are not probed.
  *
- * <p>Only a few probes run at a time. If a round is too short to probe every dead member, members
- * at seed endpoints go first, and the rest are probed starting from where the previous round
- * stopped.
+ * <p>Unlike Fabric, which probes all dead members in parallel, this class runs only a few probes at
+ * a time. If a round is too short to probe every dead member, members at seed endpoints go first,
+ * and the rest are probed starting from where the previous round stopped.
  *
- * <p>A seed that has just been declared dead is also probed between rounds, according to {@link
- * SeedBackOff}. A restarted member normally finds the network through its own seeds, but a seed
- * often has none.
+ * <p>Also unlike Fabric, this class probes a seed that has just been declared dead between rounds,
+ * according to {@link SeedBackOff}. A restarted member normally finds the network through its own
+ * seeds, but a seed often has none.
  */
 final class Reconnector {
 

@@ -11,6 +11,10 @@ import java.util.Map;
 /**
  * The {@code hello} messages that this node answered recently (dissemination §6.2). A hello is the
  * first message of a pull, and entitles its sender to make a few requests.
+ *
+ * <p>Unlike Fabric, whose behavior that section describes, this table ties a nonce to the peer that
+ * sent it, and limits both the number of hellos and the number of requests per hello. Fabric
+ * answers every request that has a remembered nonce, from any peer.
  */
 final class HelloTable {
 

@@ -22,8 +22,9 @@ import java.util.List;
  * periodically sends a declaration that it is the leader, and steps down if it hears from a leader
  * with a lower PKI-ID. As a result, peers that can reach each other converge on a single leader.
  *
- * <p>A node that has just started must not depose a working leader. It therefore repeats its
- * proposal for peers that it discovers late, and a leader answers each proposal with a declaration.
+ * <p>A node that has just started must not depose a working leader. Unlike a Fabric peer, it
+ * therefore repeats its proposal for peers that it discovers late, and a leader answers each
+ * proposal with a declaration.
  *
  * <p>If the leader {@linkplain #resign resigns}, or {@linkplain #replaceLeaderIfDead is still dead}
  * after a grace period, the Hearsay nodes hold a short election. Fabric peers wait until they miss
@@ -156,6 +157,10 @@ public final class LeaderElection {
   /**
    * Handles a proposal or declaration from a peer (election and state transfer §A.1). The message
    * is ignored unless the peer is alive and in the channel.
+   *
+   * <p>Unlike Fabric, whose behavior that section describes, a leader answers a proposal with a
+   * declaration, and a declaration with the {@link #RESIGNATION} sequence number means that its
+   * author has resigned.
    */
   public void receive(LeadershipMessage message) {
     if (state == State.STOPPED || !peers.alive().contains(message.pkiId())) {
