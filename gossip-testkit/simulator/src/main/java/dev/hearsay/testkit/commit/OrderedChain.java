@@ -109,11 +109,11 @@ public final class OrderedChain {
   /**
    * Creates the next block.
    *
-   * @param bytes the size of the block's data, if it contains ordinary transactions
+   * @param content the block's data, if it contains ordinary transactions
    */
-  public void add(Kind kind, int bytes) {
+  public void add(Kind kind, BlockContent content) {
     switch (kind) {
-      case TRANSACTIONS -> append(BlockContent.of(blocks.size(), bytes));
+      case TRANSACTIONS -> append(content.data(blocks.size()));
       case ANCHOR_PEERS -> {
         OrgId org = founders.getFirst();
         int count = 1 + blocks.size() % anchors.size();

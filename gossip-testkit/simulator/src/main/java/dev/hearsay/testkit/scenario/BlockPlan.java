@@ -4,6 +4,7 @@ package dev.hearsay.testkit.scenario;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.fault.FaultSchedule;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
+import dev.hearsay.testkit.simulation.BlockContent;
 import java.time.Duration;
 
 /**
@@ -49,6 +50,12 @@ final class BlockPlan {
   /** Returns the size of a block's data. Block numbers start at 1. */
   int bytes(long number) {
     return (int) (totals[(int) number] - totals[(int) number - 1]);
+  }
+
+  /** Returns the size and kind of a block's data. Small blocks are never compressible. */
+  BlockContent content(long number) {
+    int bytes = bytes(number);
+    return new BlockContent(bytes, blocks.isCompressible() && bytes == blocks.bytes());
   }
 
   // ---- when blocks are created

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.testkit.invariant.ExpectedChannel;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
 import java.util.LinkedHashMap;
@@ -40,8 +41,8 @@ abstract class ChannelUnderTest implements ExpectedChannel, SimulationListener {
   /** Makes a newly started node join the channel and subscribe to it, if the node is a member. */
   abstract void join(SimulatedNode node);
 
-  /** Makes the orderers create the next block, with the given amount of data. */
-  abstract void createBlock(int bytes);
+  /** Makes the orderers create the next block, with the given content. */
+  abstract void createBlock(BlockContent content);
 
   abstract boolean isMember(String node);
 }

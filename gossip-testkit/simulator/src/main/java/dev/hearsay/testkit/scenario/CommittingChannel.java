@@ -17,6 +17,7 @@ import dev.hearsay.testkit.invariant.CommitInvariants;
 import dev.hearsay.testkit.invariant.FailoverInvariant;
 import dev.hearsay.testkit.invariant.Liveness;
 import dev.hearsay.testkit.invariant.ViolationReporter;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -62,11 +63,11 @@ final class CommittingChannel extends ChannelUnderTest {
   private final ViolationReporter reporter;
   private final boolean elects;
 
-  /** The content of each block, starting with block 1. */
+  /** The kind of each block, starting with block 1. */
   private final List<Kind> plan;
 
-  /** The block sizes in the next burst. */
-  private final List<Integer> burst = new ArrayList<>();
+  /** The data of the blocks in the next burst. */
+  private final List<BlockContent> burst = new ArrayList<>();
 
   /** Creates the channel, and adds its listeners to the simulation. */
   CommittingChannel(
@@ -188,10 +189,10 @@ final class CommittingChannel extends ChannelUnderTest {
   }
 
   @Override
-  public void createBlock(int bytes) {
-    burst.add(bytes);
+  public void createBlock(BlockContent content) {
+    burst.add(content);
     if (randomness.nextInt(meanBurst) == 0 || newest() + burst.size() == plan.size()) {
-      burst.forEach(size -> chain.add(plan.get((int) newest()), size));
+      burst.forEach(each -> chain.add(plan.get((int) newest()), each));
       burst.clear();
       committers.values().forEach(SimulatedCommitter::ordered);
     }

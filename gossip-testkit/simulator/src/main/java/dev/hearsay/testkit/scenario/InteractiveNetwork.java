@@ -9,6 +9,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.testkit.adversary.ForgedSignatures;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationSettings;
@@ -238,7 +239,8 @@ public final class InteractiveNetwork {
         receivers.putIfAbsent(node.org(), node);
       }
     }
-    channel.createBlock(rules.blockKibibytes() * KIBIBYTE, List.copyOf(receivers.values()));
+    channel.createBlock(
+        BlockContent.random(rules.blockKibibytes() * KIBIBYTE), List.copyOf(receivers.values()));
   }
 
   private boolean isCutOff(SimulatedNode node) {

@@ -130,7 +130,8 @@ public final class RandomScenarios {
     ScenarioSettings small = withSmallBlocks(seed);
     Nodes nodes = small.nodes();
     Size size = small.size();
-    int bytes = withContent(seed, blockBytes(randomness));
+    BlockContent content = content(seed, blockBytes(randomness));
+    int bytes = content.bytes();
     int late = size.largestOrg() > 3 && randomness.nextInt(4) == 0 ? 1 : 0;
     int publishers = randomness.nextInt(4) == 0 ? 2 : 1;
     ScenarioSettings singles =
@@ -139,7 +140,15 @@ public final class RandomScenarios {
             .withSize(new Size(size.nodes(), size.orgs(), size.invisible(), size.insiders(), late))
             .withLinks(
                 small.links().withUplink(1_000 * megabits(randomness, bytes, nodes.faster())))
-            .withBlocks(new Blocks(BLOCKS, bytes, publishers, 0, 10 * randomness.nextInt(7), 0))
+            .withBlocks(
+                new Blocks(
+                    BLOCKS,
+                    bytes,
+                    publishers,
+                    0,
+                    10 * randomness.nextInt(7),
+                    0,
+                    content.isCompressible()))
             .withNodes(new Nodes(mostlyDefaultStrategy(randomness), nodes.faster(), nodes.tight()));
     ScenarioSettings slow = randomness.nextInt(2) == 0 ? singles : asStream(singles, randomness);
     return randomness.nextInt(ONE_IN_FAST) == 0 ? onLongFastLinks(singles, randomness) : slow;
@@ -161,7 +170,15 @@ public final class RandomScenarios {
         singles
             .withDuration(DURATION_OF_STREAM)
             .withLinks(links.withUplink(1_000 * (200 + randomness.nextInt(801))))
-            .withBlocks(new Blocks(count, few.bytes(), few.publishers(), 0, few.smallPercent(), 0))
+            .withBlocks(
+                new Blocks(
+                    count,
+                    few.bytes(),
+                    few.publishers(),
+                    0,
+                    few.smallPercent(),
+                    0,
+                    few.isCompressible()))
             .withNodes(new Nodes(PrefixTreePush.NAME, nodes.faster(), nodes.tight()))
             .withFaults(randomness.nextInt(2) == 0 ? steady : singles.faults());
     int capacity = new BlockPlan(fast, randomness).capacityPercent();
@@ -193,15 +210,23 @@ public final class RandomScenarios {
     Randomness randomness = new SeededRandomness(seed).fork("large commits");
     ScenarioSettings small = withSmallCommits(seed);
     Nodes nodes = small.nodes();
-    int bytes =
-        withContent(
-            seed, SMALLEST_COMMITTED_BLOCK + randomness.nextInt(SMALLEST_COMMITTED_BLOCK / 2));
+    BlockContent content =
+        content(seed, SMALLEST_COMMITTED_BLOCK + randomness.nextInt(SMALLEST_COMMITTED_BLOCK / 2));
+    int bytes = content.bytes();
     int megabits = randomness.nextInt(2) == 0 ? 0 : megabits(randomness, bytes, nodes.faster());
     Size few = FEW_NODES.get(randomness.nextInt(FEW_NODES.size()));
     return small
         .withSize(PAIRS.contains(seed % CYCLE) ? PAIR : few)
         .withLinks(small.links().withUplink(1_000 * megabits))
-        .withBlocks(new Blocks(COMMITTED_BLOCKS, bytes, 1, 0, 50 + 10 * randomness.nextInt(3), 0))
+        .withBlocks(
+            new Blocks(
+                COMMITTED_BLOCKS,
+                bytes,
+                1,
+                0,
+                50 + 10 * randomness.nextInt(3),
+                0,
+                content.isCompressible()))
         .withNodes(new Nodes(mostlyDefaultStrategy(randomness), nodes.faster(), nodes.tight()));
   }
 
@@ -223,10 +248,14 @@ public final class RandomScenarios {
         .withCommits(new Faults(kinds, FAULTS + randomness.nextInt(10)));
   }
 
-  /** Adjusts a block size so that half of the seeds have compressible transactions. */
-  private static int withContent(long seed, int bytes) {
+  /**
+   * Chooses compressible transactions for half of the seeds, and for a size that already is a whole
+   * number of transactions.
+   */
+  private static BlockContent content(long seed, int bytes) {
     boolean isCompressible = new SeededRandomness(seed).fork("block content").nextInt(2) == 0;
-    return isCompressible ? BlockContent.wholeTransactions(bytes) : bytes;
+    return new BlockContent(
+        bytes, isCompressible || BlockContent.wholeTransactions(bytes) == bytes);
   }
 
   /** Chooses a block size. Smaller sizes are more likely, because they are faster to simulate. */

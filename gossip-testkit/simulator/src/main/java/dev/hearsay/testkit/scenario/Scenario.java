@@ -406,7 +406,7 @@ public final class Scenario {
     if (number == settings.blocks().warmup() + 1) {
       meter.start();
     }
-    channels.values().forEach(channel -> channel.createBlock(plan.bytes(number)));
+    channels.values().forEach(channel -> channel.createBlock(plan.content(number)));
   }
 
   /** Waits for recovery, and reports a violation for each goal that is not met in time. */

@@ -173,14 +173,15 @@ final class ScenarioChannel extends ChannelUnderTest {
   }
 
   @Override
-  public void createBlock(int bytes) {
-    createBlock(bytes, members.keySet().stream().flatMap(org -> publishers(org).stream()).toList());
+  public void createBlock(BlockContent content) {
+    createBlock(
+        content, members.keySet().stream().flatMap(org -> publishers(org).stream()).toList());
   }
 
   /** Creates the next block and publishes it at the given nodes. */
-  void createBlock(int bytes, List<SimulatedNode> at) {
+  void createBlock(BlockContent content, List<SimulatedNode> at) {
     long number = newest() + 1;
-    blocks.add(simulation.authority().newBlock(name, number, BlockContent.of(number, bytes)));
+    blocks.add(simulation.authority().newBlock(name, number, content.data(number)));
     at.forEach(this::publish);
   }
 

@@ -41,6 +41,9 @@ final class ScenarioCommand {
     add(parts, "--uplink", settings.links().uplinkMegabits(), "0");
     add(parts, "--blocks", settings.blocks().count(), defaults.blocks().count());
     add(parts, "--block-size", settings.blocks().bytes(), defaults.blocks().bytes());
+    if (settings.blocks().isCompressible()) {
+      parts.add("--transactions");
+    }
     add(parts, "--small-blocks", settings.blocks().smallPercent() + "%", "0%");
     add(parts, "--load", settings.blocks().loadPercent() + "%", "0%");
     add(parts, "--publishers", settings.blocks().publishers(), defaults.blocks().publishers());

@@ -8,6 +8,7 @@ import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
@@ -195,8 +196,8 @@ public record ScenarioSettings(
    * The blocks to publish.
    *
    * @param count the number of blocks per channel
-   * @param bytes the size of each block's data; a multiple of 4,297 consists of compressible
-   *     transactions, and any other size is incompressible
+   * @param bytes the size of each block's data, which is rounded up to whole transactions if the
+   *     blocks are compressible
    * @param publishers the number of members per organization that publish each block simultaneously
    * @param warmup the number of initial blocks that are not measured
    * @param smallPercent the percentage of blocks, chosen at random or (with commits) in runs, that
@@ -204,9 +205,17 @@ public record ScenarioSettings(
    * @param loadPercent the data rate of a continuous stream of blocks, as a percentage of the
    *     uplink bandwidth; it may exceed 100. If it is 0, blocks are published one at a time, spread
    *     evenly over the time before the recovery phase
+   * @param isCompressible whether the blocks consist of transactions, which compress like real
+   *     ones, rather than of random bytes. Small blocks are never compressible
    */
   public record Blocks(
-      int count, int bytes, int publishers, int warmup, int smallPercent, int loadPercent) {
+      int count,
+      int bytes,
+      int publishers,
+      int warmup,
+      int smallPercent,
+      int loadPercent,
+      boolean isCompressible) {
 
     /** The size of a small block's data. */
     public static final int SMALL_BYTES = 1_024;
@@ -218,6 +227,13 @@ public record ScenarioSettings(
       require(warmup >= 0, "a measurement after " + warmup + " blocks");
       require(smallPercent >= 0 && smallPercent <= 100, smallPercent + "% small blocks");
       require(loadPercent >= 0, "a load of " + loadPercent + "%");
+      bytes = isCompressible ? BlockContent.wholeTransactions(bytes) : bytes;
+    }
+
+    /** Creates settings for blocks that cannot be compressed. */
+    public Blocks(
+        int count, int bytes, int publishers, int warmup, int smallPercent, int loadPercent) {
+      this(count, bytes, publishers, warmup, smallPercent, loadPercent, false);
     }
 
     /**
@@ -238,7 +254,7 @@ public record ScenarioSettings(
      * bandwidth.
      */
     public Blocks withLoad(int percent) {
-      return new Blocks(count, bytes, publishers, warmup, smallPercent, percent);
+      return new Blocks(count, bytes, publishers, warmup, smallPercent, percent, isCompressible);
     }
 
     /** Returns whether the blocks are published as a continuous stream at a given load. */

@@ -6,15 +6,16 @@ import dev.hearsay.domain.id.Bytes;
 import java.util.Arrays;
 
 /**
- * The data of simulated blocks. A block whose size is a whole number of transactions compresses
- * about as well as a real block, and any other block is incompressible. The size selects the
- * content because the settings of a scenario are public records, which cannot gain a component.
+ * The size and kind of a simulated block's data.
+ *
+ * @param bytes the size of the data, which is rounded up to whole transactions if it is
+ *     compressible
+ * @param isCompressible whether the data consists of transactions, which compress about as well as
+ *     real ones, rather than of random bytes
  */
 @InternalApi
-public final class BlockContent {
-  /**
-   * The size of a transaction. It is a prime, so that round block sizes are never multiples of it.
-   */
+public record BlockContent(int bytes, boolean isCompressible) {
+  /** The size of a transaction. */
   private static final int TRANSACTION_BYTES = 4_297;
 
   /**
@@ -23,20 +24,28 @@ public final class BlockContent {
    */
   private static final int UNIQUE_BYTES = 640;
 
-  private BlockContent() {}
+  /** Rounds up the size of compressible data. */
+  public BlockContent {
+    bytes = isCompressible ? wholeTransactions(bytes) : bytes;
+  }
+
+  /** Returns content that cannot be compressed. */
+  public static BlockContent random(int bytes) {
+    return new BlockContent(bytes, /* isCompressible= */ false);
+  }
+
+  /** Returns as many compressible transactions as it takes to fill the given size. */
+  public static BlockContent transactions(int bytes) {
+    return new BlockContent(bytes, /* isCompressible= */ true);
+  }
 
   /** Rounds a block size up to a whole number of transactions. */
   public static int wholeTransactions(int bytes) {
     return bytes + Math.floorMod(-bytes, TRANSACTION_BYTES);
   }
 
-  /** Returns whether a block of this size consists of transactions. */
-  public static boolean hasTransactions(int bytes) {
-    return bytes > 0 && bytes % TRANSACTION_BYTES == 0;
-  }
-
-  /** Returns the data of a block, which depends only on the block's number and size. */
-  public static Bytes of(long number, int bytes) {
+  /** Returns the data of the block with this number, which is the same on every call. */
+  public Bytes data(long number) {
     byte[] data = new byte[bytes];
     // This is a xorshift generator. It uses 32 bits because long arithmetic is slow in a browser.
     int state = (int) (number * 0x9E3779B9L) | 1;
@@ -46,7 +55,7 @@ public final class BlockContent {
       state ^= state << 5;
       data[i] = (byte) state;
     }
-    for (int start = 0; hasTransactions(bytes) && start < bytes; start += TRANSACTION_BYTES) {
+    for (int start = 0; isCompressible && start < bytes; start += TRANSACTION_BYTES) {
       Arrays.fill(data, start + UNIQUE_BYTES, start + TRANSACTION_BYTES, (byte) 0);
     }
     return Bytes.wrap(data);

@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -125,14 +126,14 @@ final class CommittingNetwork {
 
   void order(Kind... kinds) {
     for (Kind kind : kinds) {
-      chain.add(kind, 10);
+      chain.add(kind, BlockContent.random(10));
     }
     committers.values().forEach(SimulatedCommitter::ordered);
   }
 
   void order(int count, int bytes) {
     for (int i = 0; i < count; i++) {
-      chain.add(Kind.TRANSACTIONS, bytes);
+      chain.add(Kind.TRANSACTIONS, BlockContent.random(bytes));
     }
     order();
   }

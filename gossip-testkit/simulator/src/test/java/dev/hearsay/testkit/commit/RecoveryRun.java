@@ -217,7 +217,8 @@ final class RecoveryRun implements CommitObserver {
     nodes.subList(0, members).forEach(member -> member.node().command(join));
     settle();
     for (int number = 0; number < 10; number++) {
-      Bytes block = simulation.authority().newBlock(name, number, BlockContent.of(number, 500_000));
+      Bytes block =
+          simulation.authority().newBlock(name, number, BlockContent.random(500_000).data(number));
       Command publish = simulation.gossip(name, number, block);
       simulation.plan(Duration.ofSeconds(number), () -> node(1).node().command(publish));
     }

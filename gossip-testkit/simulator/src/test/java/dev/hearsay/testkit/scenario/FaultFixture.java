@@ -11,6 +11,7 @@ import dev.hearsay.testkit.fault.Fault;
 import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.fault.FaultSchedule;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.Networks;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
@@ -82,7 +83,7 @@ public abstract class FaultFixture {
   protected final void run(Duration duration) {
     for (long i = 0; i < duration.toSeconds(); i++) {
       if (i % SECONDS_PER_BLOCK == 0) {
-        channel.createBlock(12);
+        channel.createBlock(BlockContent.random(12));
       }
       simulation.run(Duration.ofSeconds(1));
     }
@@ -94,7 +95,7 @@ public abstract class FaultFixture {
    */
   protected final Duration publishAndMeasureLatency() {
     Duration interval = Duration.ofSeconds(SECONDS_PER_BLOCK);
-    channel.createBlock(12);
+    channel.createBlock(BlockContent.random(12));
     long number = channel.newest();
     Duration latency =
         simulation

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.routing.PushSettings;
-import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +45,7 @@ class RandomScenariosTest {
     for (var scenarios :
         List.of(LARGE, seeds().mapToObj(RandomScenarios::withLargeCommits).toList())) {
       assertThat(scenarios)
-          .filteredOn(settings -> BlockContent.hasTransactions(settings.blocks().bytes()))
+          .filteredOn(settings -> settings.blocks().isCompressible())
           .hasSizeBetween(450, 550);
     }
   }

@@ -11,14 +11,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockContentTest {
   @ParameterizedTest
-  @ValueSource(ints = {1_024, 430_000, 1 << 20, 2_000_000})
-  void blocksOfRoundSizesAreIncompressible(int bytes) {
-    assertThat(compressionRatio(BlockContent.of(0, bytes))).isLessThan(1);
+  @ValueSource(ints = {1_024, 429_700, 430_000, 1 << 20, 2_000_000})
+  void randomDataOfAnySizeIsIncompressible(int bytes) {
+    assertThat(compressionRatio(BlockContent.random(bytes).data(0))).isLessThan(1);
   }
 
   @Test
   void transactionsCompressLikeRealOnes() {
-    Bytes data = BlockContent.of(1, BlockContent.wholeTransactions(2_000_000));
+    Bytes data = BlockContent.transactions(2_000_000).data(1);
 
     assertThat(data.length()).isBetween(2_000_000, 2_004_300);
     assertThat(compressionRatio(data)).isBetween(6.0, 6.7);
@@ -26,9 +26,9 @@ class BlockContentTest {
 
   @Test
   void contentDependsOnTheBlockNumber() {
-    assertThat(BlockContent.of(2, 100))
-        .isEqualTo(BlockContent.of(2, 100))
-        .isNotEqualTo(BlockContent.of(3, 100));
+    assertThat(BlockContent.random(100).data(2))
+        .isEqualTo(BlockContent.random(100).data(2))
+        .isNotEqualTo(BlockContent.random(100).data(3));
   }
 
   private static double compressionRatio(Bytes data) {

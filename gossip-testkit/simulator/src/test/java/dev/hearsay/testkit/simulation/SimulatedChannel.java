@@ -105,7 +105,7 @@ final class SimulatedChannel {
 
   /** A block with so many bytes of transactions. */
   SignedMessage block(long number, int size) {
-    return block(number, BlockContent.of(number, size));
+    return block(number, BlockContent.random(size).data(number));
   }
 
   private SignedMessage block(long number, Bytes transactions) {

@@ -14,6 +14,7 @@ import dev.hearsay.testkit.memory.Access;
 import dev.hearsay.testkit.memory.Imposed;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -135,7 +136,7 @@ final class Interpreter {
   private void order(String count) {
     require(COUNT.matcher(count).matches(), "'" + count + "' is not a number from 1 to 999");
     for (int left = Integer.parseInt(count); left > 0; left--) {
-      chain.add(OrderedChain.Kind.TRANSACTIONS, BLOCK_BYTES);
+      chain.add(OrderedChain.Kind.TRANSACTIONS, BlockContent.random(BLOCK_BYTES));
     }
     committers.values().forEach(SimulatedCommitter::ordered);
   }

@@ -128,8 +128,9 @@ final class TransactionSender implements AutoCloseable {
 
   /** Returns data that compresses like a real block unless the number is a multiple of 3. */
   static Bytes content(long number, int bytes) {
-    return BlockContent.of(number, number % 3 == 0 ? bytes : BlockContent.wholeTransactions(bytes))
-        .slice(0, bytes);
+    BlockContent content =
+        number % 3 == 0 ? BlockContent.random(bytes) : BlockContent.transactions(bytes);
+    return content.data(number).slice(0, bytes);
   }
 
   private static String transactionId(ByteString nonceAndCreator) {

@@ -7,7 +7,6 @@ import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
-import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -103,11 +102,12 @@ final class BlockOptions {
         "--load is a percentage of the uplink; specify one, such as --uplink 20");
     return new Blocks(
         blocks,
-        transactions ? BlockContent.wholeTransactions(blockSize.bytes()) : blockSize.bytes(),
+        blockSize.bytes(),
         publishers,
         warmupBlocks,
         percent("--small-blocks", smallBlocks, 0, 100),
-        load == null ? 0 : percent("--load", load, 1, MAX_LOAD_PERCENT));
+        load == null ? 0 : percent("--load", load, 1, MAX_LOAD_PERCENT),
+        transactions && blockSize.bytes() > 0);
   }
 
   private static int percent(String option, String text, int least, int most) {

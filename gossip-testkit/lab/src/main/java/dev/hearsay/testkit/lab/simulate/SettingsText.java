@@ -14,7 +14,6 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
-import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -78,7 +77,7 @@ final class SettingsText {
     if (scenario.blocks().isStream()) {
       extras.add("a stream at " + scenario.blocks().loadPercent() + "% of the uplink");
     }
-    if (BlockContent.hasTransactions(scenario.blocks().bytes())) {
+    if (scenario.blocks().isCompressible()) {
       extras.add("compressible transactions");
     }
     if (scenario.blocks().smallPercent() > 0) {

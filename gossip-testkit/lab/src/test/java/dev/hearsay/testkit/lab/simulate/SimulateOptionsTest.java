@@ -84,6 +84,7 @@ class SimulateOptionsTest {
         usual.withCommits(new Faults(List.of(FaultKind.FULL_DISK), 2)),
         usual.withCommits(Faults.NONE).withLinks(usual.links().withUplink(20_000)),
         usual.withBlocks(new Blocks(200, 10, 5, 100)),
+        usual.withBlocks(new Blocks(20, 40_000, 1, 0, 0, 0, /* isCompressible= */ true)),
         usual.withDuration(Duration.ofMillis(90_500)),
         usual.withSize(new Size(2, 1, 0, 0, 1)).withLinks(usual.links().withUplink(20_000)),
         usual
