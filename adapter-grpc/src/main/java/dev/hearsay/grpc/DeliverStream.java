@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The connect timeout includes the DNS lookup, so a request that has not failed by then has a
  * connection on which the orderer has answered, unless it is reported as {@link
- * ProbeResult#MISSED}.
+ * ProbeResult#CONNECTED_BUT_SILENT}.
  *
  * <p>Confined to its {@link #context}, which its deliveries share.
  */
@@ -195,7 +195,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
   private void fail(Status status) {
     Reader last = reader;
-    boolean hasReachedOrderer = isEstablished && !connection.hasMissedOrderer();
+    boolean hasReachedOrderer = isEstablished && !connection.isOrdererSilent();
     if (last != null && !hasReachedOrderer) {
       connection.retire();
     }
@@ -215,7 +215,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
       connection.retire();
       reader.onConnectTimeout("no answer on an open connection");
     } else if (reader != null && !hasResponseBegun && connection.awaitsProof()) {
-      reader.onProbed(ProbeResult.MISSED);
+      reader.onProbed(ProbeResult.CONNECTED_BUT_SILENT);
     }
   }
 

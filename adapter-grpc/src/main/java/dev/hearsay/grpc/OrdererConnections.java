@@ -61,7 +61,8 @@ final class OrdererConnections {
       Status.UNAVAILABLE.withDescription(
           "the connection went silent, although new connections open");
 
-  private static final Status HUNG = Status.UNAVAILABLE.withDescription(ProbeResult.MISSED_ORDERER);
+  private static final Status HUNG =
+      Status.UNAVAILABLE.withDescription(ProbeResult.SILENT_ORDERER_TEXT);
 
   private final ClientChannels channels;
   private final @Nullable OrdererTls tls;
@@ -305,7 +306,7 @@ final class OrdererConnections {
      * of blocks may still have reached an orderer.
      */
     boolean awaitsProof() {
-      return hasMissedOrderer() && !hasProofEnded;
+      return isOrdererSilent() && !hasProofEnded;
     }
 
     private void report(ProbeResult finding) {
@@ -313,7 +314,7 @@ final class OrdererConnections {
     }
 
     /** Returns whether the orderer has answered nothing, although it was asked for proof. */
-    boolean hasMissedOrderer() {
+    boolean isOrdererSilent() {
       return hasSoughtProof && !hasOrdererAnswered;
     }
 
@@ -346,7 +347,7 @@ final class OrdererConnections {
 
     @Override
     public void reportUnanswered() {
-      report(ProbeResult.UNANSWERED);
+      report(ProbeResult.ENDPOINT_UNREACHABLE);
     }
 
     @Override

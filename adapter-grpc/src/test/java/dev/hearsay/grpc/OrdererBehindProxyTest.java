@@ -115,7 +115,7 @@ class OrdererBehindProxyTest {
   void hungOrdererIsReportedAsMissedUntilItAnswers() throws IOException, InterruptedException {
     deliver(options -> options, Status.UNIMPLEMENTED);
     ServerCall<byte[], byte[]> emptyCall = nextCall();
-    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.MISSED);
+    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.CONNECTED_BUT_SILENT);
 
     emptyCall.close(Status.OK, new Metadata());
 

@@ -45,24 +45,24 @@ public interface OrdererListener {
   /** What a client has found out about the orderer of a delivery that is still open. */
   enum ProbeResult {
     /**
-     * The endpoint answers neither on the delivery's connection nor on a new one. This finding is
-     * repeated after each attempt to connect.
+     * Nothing answers at the endpoint, neither on the delivery's connection nor on a new one. This
+     * finding is repeated after each attempt to connect.
      */
-    UNANSWERED,
+    ENDPOINT_UNREACHABLE,
     /**
      * The connection has opened, but the orderer has not answered on it within the connect timeout.
-     * It may hang behind a proxy. This finding holds until {@link #ANSWERED}, or until a block
-     * begins to arrive.
+     * The orderer may hang behind a proxy. This finding holds until {@link #ANSWERED}, or until a
+     * block begins to arrive.
      */
-    MISSED,
+    CONNECTED_BUT_SILENT,
     /**
      * The client's check of a quiet connection has been answered. If that answer did not come from
      * the orderer, the client will report a lost connection as {@code UNREACHABLE}.
      */
     ANSWERED;
 
-    /** Describes {@link #MISSED} to operators. */
-    public static final String MISSED_ORDERER =
+    /** Describes {@link #CONNECTED_BUT_SILENT} to operators. */
+    public static final String SILENT_ORDERER_TEXT =
         "a connection opens, but the orderer does not answer; it may hang behind a proxy";
   }
 }

@@ -122,7 +122,7 @@ public final class BlockStream {
     /** The same, but the previous delivery was lost without any sign of the orderer. */
     DOUBTFUL,
     /** The client has reported that the orderer does not answer. */
-    MISSED,
+    CONNECTED_BUT_SILENT,
     /** A block has begun to arrive, or the client has received another answer. */
     CONFIRMED
   }
@@ -328,7 +328,8 @@ public final class BlockStream {
       markServed(now);
       return;
     }
-    boolean isDoubted = current.contact == Contact.DOUBTFUL || current.contact == Contact.MISSED;
+    boolean isDoubted =
+        current.contact == Contact.DOUBTFUL || current.contact == Contact.CONNECTED_BUT_SILENT;
     Optional<Suspicion.Proof> proof =
         suspicion.check(current.orderer, current.next, isDoubted, orderers, now);
     if (isReached && suspicion.isLevel(current.next)) {
@@ -345,7 +346,7 @@ public final class BlockStream {
   /** Returns whether this orderer would send the next block, or another one would report it. */
   private boolean isReached(Source current, Now now) {
     return now.hasPassed(selector.timeToConnect(), current.openedNanos)
-        && (current.contact != Contact.MISSED
+        && (current.contact != Contact.CONNECTED_BUT_SILENT
             || suspicion.hasReachedOtherThan(current.orderer, now));
   }
 
@@ -450,13 +451,13 @@ public final class BlockStream {
     if (source == null || source.delivery != delivery) {
       return;
     }
-    if (finding == ProbeResult.UNANSWERED) {
+    if (finding == ProbeResult.ENDPOINT_UNREACHABLE) {
       suspicion.unanswered(now);
     } else if (finding == ProbeResult.ANSWERED) {
       source.contact = Contact.CONFIRMED;
     } else if (source.contact != Contact.CONFIRMED) {
-      source.contact = Contact.MISSED;
-      problem = "%s: %s".formatted(source.orderer.endpoint(), ProbeResult.MISSED_ORDERER);
+      source.contact = Contact.CONNECTED_BUT_SILENT;
+      problem = "%s: %s".formatted(source.orderer.endpoint(), ProbeResult.SILENT_ORDERER_TEXT);
       problemKind = problem;
     }
   }

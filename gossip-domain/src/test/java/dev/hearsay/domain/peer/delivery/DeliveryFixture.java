@@ -102,7 +102,7 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
 
   /** The client reports that the current orderer does not answer a probe. */
   void unanswered() {
-    probed(ProbeResult.UNANSWERED);
+    probed(ProbeResult.ENDPOINT_UNREACHABLE);
   }
 
   void probed(ProbeResult finding) {

@@ -219,7 +219,7 @@ class SuspicionTest {
   @Test
   void onlyOrdererIsAProblemWhileItHangsBehindAProxy() {
     delivery.orderers = DeliveryFixture.orderers(delivery.last().orderer());
-    delivery.probed(ProbeResult.MISSED);
+    delivery.probed(ProbeResult.CONNECTED_BUT_SILENT);
 
     suspect(Reason.HEIGHT_OF_A_PEER, 600);
     assertThat(delivery.stream.view().problem()).contains("the orderer does not answer");
@@ -231,7 +231,7 @@ class SuspicionTest {
 
   @Test
   void ordererThatHangsBehindAProxyIsNoProblemOnceAnotherOneIsWatched() {
-    delivery.probed(ProbeResult.MISSED);
+    delivery.probed(ProbeResult.CONNECTED_BUT_SILENT);
 
     delivery.pass(4);
     assertThat(delivery.stream.view().isConnected()).isFalse();

@@ -249,7 +249,7 @@ final class SimulatedConnections implements OrdererClient {
       } else if (isOpen()
           && !connection.isShared
           && connection.heardNanos == connection.usedNanos) {
-        report(ProbeResult.MISSED);
+        report(ProbeResult.CONNECTED_BUT_SILENT);
       }
     }
 
@@ -364,7 +364,7 @@ final class SimulatedConnections implements OrdererClient {
 
     @Override
     public void reportUnanswered() {
-      deliveries().forEach(delivery -> delivery.report(ProbeResult.UNANSWERED));
+      deliveries().forEach(delivery -> delivery.report(ProbeResult.ENDPOINT_UNREACHABLE));
     }
 
     @Override
