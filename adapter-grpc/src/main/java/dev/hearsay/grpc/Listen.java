@@ -36,5 +36,5 @@ public sealed interface Listen {
    * link, that link still counts toward the limit on inbound links until the client has read all
    * pending messages or the server closes the connection.
    */
-  record EmbeddersServer() implements Listen {}
+  record SharedServer() implements Listen {}
 }

@@ -114,12 +114,12 @@ class BindTest {
   }
 
   @Test
-  void nodeOnTheEmbeddersServerHasNothingToBind() {
+  void nodeOnTheSharedServerHasNothingToBind() {
     GrpcComm comm =
         TestNodes.grpc(
             nodes.node(
                 GrpcSettings.defaults(
-                    new Listen.EmbeddersServer(), new TransportSecurity.Plaintext())));
+                    new Listen.SharedServer(), new TransportSecurity.Plaintext())));
 
     assertThatThrownBy(comm::bind)
         .isInstanceOf(IllegalStateException.class)

@@ -31,7 +31,7 @@ class EmbeddedServiceTest {
   void startServer() throws IOException {
     node =
         nodes.node(
-            GrpcSettings.defaults(new Listen.EmbeddersServer(), new TransportSecurity.Plaintext()));
+            GrpcSettings.defaults(new Listen.SharedServer(), new TransportSecurity.Plaintext()));
     ServerBuilder<?> builder =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     server =
@@ -51,7 +51,7 @@ class EmbeddedServiceTest {
   }
 
   @Test
-  void linkIsEstablishedOnTheEmbeddersServer() {
+  void linkIsEstablishedOnTheSharedServer() {
     CommStation peer = nodes.startedPlaintext();
     node.start();
 
@@ -99,7 +99,7 @@ class EmbeddedServiceTest {
   }
 
   @Test
-  void nodeOnTheEmbeddersServerHasNoPort() {
+  void nodeOnTheSharedServerHasNoPort() {
     node.start();
 
     assertThatThrownBy(() -> TestNodes.grpc(node).port())

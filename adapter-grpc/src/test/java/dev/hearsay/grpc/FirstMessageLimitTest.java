@@ -155,10 +155,10 @@ class FirstMessageLimitTest {
   }
 
   @Test
-  void embeddersServerLimitsFirstMessagesToo() throws IOException {
+  void sharedServerLimitsFirstMessagesToo() throws IOException {
     CommStation node =
         nodes.node(
-            GrpcSettings.defaults(new Listen.EmbeddersServer(), new TransportSecurity.Plaintext())
+            GrpcSettings.defaults(new Listen.SharedServer(), new TransportSecurity.Plaintext())
                 .withLimits(LIMITS));
     GossipGrpcService service = TestNodes.grpc(node).service();
     Server server =

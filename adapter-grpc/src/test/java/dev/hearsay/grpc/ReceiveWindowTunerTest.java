@@ -28,10 +28,10 @@ class ReceiveWindowTunerTest {
   private final ReceiveWindowTuner windows = new ReceiveWindowTuner(LIMIT, this::time);
   private final TestNodes nodes =
       new TestNodes(new GrpcTransports(2, 10, InetAddress::getAllByName, windows));
-  private final CommStation dialling = started();
-  private final CommStation dialled = started();
-  private final LinkId out = dialling.connect(1, dialled);
-  private final LinkId in = dialled.recorder().awaitInbound().link();
+  private final CommStation dialing = started();
+  private final CommStation dialed = started();
+  private final LinkId out = dialing.connect(1, dialed);
+  private final LinkId in = dialed.recorder().awaitInbound().link();
 
   private long time() {
     readings.incrementAndGet();
@@ -56,10 +56,10 @@ class ReceiveWindowTunerTest {
   @Test
   void windowOfAnInboundLinkGrowsWithinTheLimit() {
     while (windows.granted() < MOST) {
-      send(dialling, out, dialled, in);
+      send(dialing, out, dialed, in);
     }
     for (int i = 0; i < 2 * LIMIT / PIECE; i++) {
-      send(dialling, out, dialled, in);
+      send(dialing, out, dialed, in);
     }
 
     assertThat(windows.granted()).isEqualTo(MOST);
@@ -68,7 +68,7 @@ class ReceiveWindowTunerTest {
   @Test
   void windowOfAnOutboundLinkGrows() {
     while (windows.granted() < MOST) {
-      send(dialled, in, dialling, out);
+      send(dialed, in, dialing, out);
     }
   }
 
@@ -77,7 +77,7 @@ class ReceiveWindowTunerTest {
     measureTheRoundTrip();
     now.addAndGet(1_000_000_000);
     for (int i = 0; i < WINDOW / PIECE; i++) {
-      send(dialling, out, dialled, in);
+      send(dialing, out, dialed, in);
     }
 
     assertThat(windows.granted()).isZero();
@@ -87,8 +87,8 @@ class ReceiveWindowTunerTest {
   void windowThatFillsWithinMillisecondsGrowsEvenIfTheRoundTripIsShorter() {
     measureTheRoundTrip();
     now.addAndGet(10_000_000);
-    send(dialling, out, dialled, in);
-    send(dialled, in, dialling, out);
+    send(dialing, out, dialed, in);
+    send(dialed, in, dialing, out);
 
     assertThat(windows.granted()).isEqualTo(WINDOW);
   }
@@ -99,7 +99,7 @@ class ReceiveWindowTunerTest {
   @Test
   void windowCausesOnePingHoweverSmallTheMessages() {
     for (int i = 0; i < WINDOW / 1024; i++) {
-      send(dialling, out, dialled, in, 1024);
+      send(dialing, out, dialed, in, 1024);
     }
 
     assertThat(readings.get()).isBetween(1, 8);
@@ -107,10 +107,10 @@ class ReceiveWindowTunerTest {
 
   /** Half of a window causes a ping, which is answered before the last message. */
   private void measureTheRoundTrip() {
-    send(dialling, out, dialled, in);
-    send(dialling, out, dialled, in);
-    send(dialled, in, dialling, out);
-    send(dialling, out, dialled, in);
+    send(dialing, out, dialed, in);
+    send(dialing, out, dialed, in);
+    send(dialed, in, dialing, out);
+    send(dialing, out, dialed, in);
   }
 
   private static void send(CommStation from, LinkId way, CommStation to, LinkId arrival) {

@@ -111,7 +111,7 @@ final class GossipSection {
                   values.get(PeerKeys.SEND_BUFFER),
                   settings.lanes.lightBytes(),
                   settings.lanes.blockBytes());
-          settings.dialling = dialling(settings.dialling);
+          settings.dialing = dialing(settings.dialing);
         });
   }
 
@@ -120,17 +120,17 @@ final class GossipSection {
    * to the configured time. If many nodes share a process, the dial may first have to wait in the
    * transport's queue.
    */
-  private ConnectionSettings.Dialling dialling(ConnectionSettings.Dialling defaults) {
+  private ConnectionSettings.Dialing dialing(ConnectionSettings.Dialing defaults) {
     Duration longest = shorter(reconnectInterval(), LONGEST_BACK_OFF);
-    return defaults.with(dialling -> {
-      dialling.timeout =
+    return defaults.with(dialing -> {
+      dialing.timeout =
           values
               .get(PeerKeys.DIAL_TIMEOUT)
               .plus(values.get(PeerKeys.CONNECTION_TIMEOUT))
               .multipliedBy(2)
               .plus(DIAL_QUEUE_TIME);
-      dialling.firstBackOff = shorter(dialling.firstBackOff, longest.dividedBy(100));
-      dialling.longestBackOff = longest;
+      dialing.firstBackOff = shorter(dialing.firstBackOff, longest.dividedBy(100));
+      dialing.longestBackOff = longest;
     });
   }
 
@@ -193,7 +193,7 @@ final class GossipSection {
     return BlockSettings.defaults()
         .with(settings -> {
           settings.pull = pull(settings.pull, pullInterval().dividedBy(20));
-          settings.gapPatience = shorter(settings.gapPatience, pullInterval().dividedBy(40));
+          settings.gapTimeout = shorter(settings.gapTimeout, pullInterval().dividedBy(40));
           settings.store =
               new BlockSettings.Store(
                   values.get(PeerKeys.BLOCK_STORE_BYTES),

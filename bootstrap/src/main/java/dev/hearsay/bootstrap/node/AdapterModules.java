@@ -203,7 +203,7 @@ final class AdapterModules {
    */
   TransportAdapter newDialer() {
     return transportPlugin == null
-        ? TransportAdapter.of(new GrpcComm(grpc(new Listen.EmbeddersServer()), transports), () -> 0)
+        ? TransportAdapter.of(new GrpcComm(grpc(new Listen.SharedServer()), transports), () -> 0)
         : Plugins.create(transportPlugin, node("127.0.0.1", 0));
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.channel.ChannelSettings;
-import dev.hearsay.domain.connection.ConnectionSettings.Dialling;
+import dev.hearsay.domain.connection.ConnectionSettings.Dialing;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.emitter.EmitterSettings;
 import java.time.Duration;
@@ -49,16 +49,16 @@ class GossipSectionTest extends ConfigFixture {
     assertThat(settings.service()).isEqualTo(DEFAULTS.service());
     assertThat(settings.connections())
         .usingRecursiveComparison()
-        .ignoringFields("dialling", "links.window")
+        .ignoringFields("dialing", "links.window")
         .isEqualTo(DEFAULTS.connections());
     assertThat(settings.connections().links().window()).isEqualTo(20);
   }
 
   @Test
   void dialTimeoutIncludesAMinuteInTheQueue() {
-    assertThat(read("peer: {}").connections().dialling())
+    assertThat(read("peer: {}").connections().dialing())
         .isEqualTo(
-            DEFAULTS.connections().dialling().with(dials -> dials.timeout = seconds(10 + 60)));
+            DEFAULTS.connections().dialing().with(dials -> dials.timeout = seconds(10 + 60)));
   }
 
   @Test
@@ -71,9 +71,9 @@ class GossipSectionTest extends ConfigFixture {
     assertThat(fast.channels().announcement())
         .isEqualTo(DEFAULTS.channels().announcement().faster(10));
     assertThat(fast.channels().blocks()).isEqualTo(DEFAULTS.channels().blocks().faster(10));
-    assertThat(fast.connections().dialling().firstBackOff())
-        .isEqualTo(DEFAULTS.connections().dialling().firstBackOff().dividedBy(10));
-    assertThat(fast.connections().dialling().longestBackOff()).isEqualTo(Duration.ofMillis(2_500));
+    assertThat(fast.connections().dialing().firstBackOff())
+        .isEqualTo(DEFAULTS.connections().dialing().firstBackOff().dividedBy(10));
+    assertThat(fast.connections().dialing().longestBackOff()).isEqualTo(Duration.ofMillis(2_500));
   }
 
   @Test
@@ -135,8 +135,8 @@ class GossipSectionTest extends ConfigFixture {
     assertThat(settings.connections().handshakeTimeout()).isEqualTo(seconds(16));
     assertThat(settings.connections().links().window()).isEqualTo(17);
     assertThat(settings.connections().lanes().messages()).isEqualTo(18);
-    Dialling dialling = settings.connections().dialling();
-    assertThat(dialling.timeout()).isEqualTo(seconds(2 * (15 + 16) + 60));
+    Dialing dialing = settings.connections().dialing();
+    assertThat(dialing.timeout()).isEqualTo(seconds(2 * (15 + 16) + 60));
     assertThat(settings.service().unpushed().bytes()).isEqualTo(25);
     ChannelSettings channels = settings.channels();
     assertThat(channels.publishStateInfoInterval()).isEqualTo(seconds(19));
@@ -167,7 +167,7 @@ class GossipSectionTest extends ConfigFixture {
     assertThat(
             read("peer: {gossip: {reconnectInterval: 720h}}")
                 .connections()
-                .dialling()
+                .dialing()
                 .longestBackOff())
         .isEqualTo(Duration.ofDays(1));
   }

@@ -174,7 +174,7 @@ public final class EventLog implements InlineListener {
           log(
               ERROR,
               "closed a subscription: too many unread blocks for longer than %s s"
-                  .formatted(e.patience().toSeconds()));
+                  .formatted(e.timeout().toSeconds()));
       case GossipEvent.BlockDelivered e -> delivered(e);
       case GossipEvent.ChannelPeers e -> {}
       case GossipEvent.LedgerHeight e -> {}

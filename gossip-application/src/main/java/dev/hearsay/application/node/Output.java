@@ -33,7 +33,7 @@ public sealed interface Output {
 
   /**
    * A channel subscriber has had too many unread blocks for the duration of {@code
-   * ServiceSettings.readerPatience}, and its channels have stopped accepting blocks. This output is
+   * ServiceSettings.readerTimeout}, and its channels have stopped accepting blocks. This output is
    * repeated each time that duration elapses. The application should close the subscription if
    * nothing is being read from it.
    */

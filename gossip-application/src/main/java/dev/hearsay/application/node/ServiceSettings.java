@@ -20,16 +20,16 @@ import java.util.function.Consumer;
  *     messages are dropped and counted. In a pass-through subscription, the space that one sender's
  *     messages occupy may not exceed the queue's free space. However, a message from a sender with
  *     no unread messages is accepted until the queue reaches twice the limit.
- * @param readerPatience the time after which a subscription with too many unread blocks is closed
- *     if nothing has been read from it. This value is also the interval between checks, so closing
- *     can take up to twice this long.
+ * @param readerTimeout the time after which a subscription with too many unread blocks is closed if
+ *     nothing has been read from it. This value is also the interval between checks, so closing can
+ *     take up to twice this long.
  */
 public record ServiceSettings(
     Load unpushed,
     int maxWaitingPublishers,
     Load unreadBlocks,
     Load unreadMessages,
-    Duration readerPatience) {
+    Duration readerTimeout) {
 
   private static final long MIB = 1L << 20;
 
@@ -43,7 +43,7 @@ public record ServiceSettings(
     Require.positive("maxWaitingPublishers", maxWaitingPublishers);
     requirePositive("unreadBlocks", unreadBlocks);
     requirePositive("unreadMessages", unreadMessages);
-    Require.positive("readerPatience", readerPatience);
+    Require.positive("readerTimeout", readerTimeout);
   }
 
   private static void requirePositive(String name, Load bound) {
@@ -65,8 +65,8 @@ public record ServiceSettings(
   }
 
   /** Returns a copy with the given reader timeout. */
-  public ServiceSettings withReaderPatience(Duration timeout) {
-    return with(values -> values.readerPatience = timeout);
+  public ServiceSettings withReaderTimeout(Duration timeout) {
+    return with(values -> values.readerTimeout = timeout);
   }
 
   /**
@@ -85,7 +85,7 @@ public record ServiceSettings(
     values.maxWaitingPublishers = maxWaitingPublishers;
     values.unreadBlocks = unreadBlocks;
     values.unreadMessages = unreadMessages;
-    values.readerPatience = readerPatience;
+    values.readerTimeout = readerTimeout;
     change.accept(values);
     return values.build();
   }
@@ -98,13 +98,13 @@ public record ServiceSettings(
     public int maxWaitingPublishers = 10_000;
     public Load unreadBlocks = new Load(1_000, 64 * MIB);
     public Load unreadMessages = new Load(10_000, 64 * MIB);
-    public Duration readerPatience = Duration.ofMinutes(2);
+    public Duration readerTimeout = Duration.ofMinutes(2);
 
     private Builder() {}
 
     private ServiceSettings build() {
       return new ServiceSettings(
-          unpushed, maxWaitingPublishers, unreadBlocks, unreadMessages, readerPatience);
+          unpushed, maxWaitingPublishers, unreadBlocks, unreadMessages, readerTimeout);
     }
   }
 }

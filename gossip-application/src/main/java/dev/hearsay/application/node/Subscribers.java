@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * accept only the lowest missing blocks, because those are the ones that an in-order reader is
  * waiting for. Above a second limit, the channels do not accept any blocks. They accept all blocks
  * again once the backlog has fallen to half the first limit. If that takes longer than {@link
- * ServiceSettings#readerPatience}, the application receives {@link Output.Lagging} and closes
+ * ServiceSettings#readerTimeout}, the application receives {@link Output.Lagging} and closes
  * subscriptions from which nothing has been read. Messages other than blocks are dropped and
  * counted when the queue is full.
  *
@@ -412,7 +412,7 @@ final class Subscribers {
     private void watch() {
       if (!watched && isLagging()) {
         watched = true;
-        timers.schedule(settings.readerPatience(), id);
+        timers.schedule(settings.readerTimeout(), id);
       }
     }
   }

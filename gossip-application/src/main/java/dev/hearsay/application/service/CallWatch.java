@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Notices a wait that has lasted too long, such as a call of the application. Thread-safe. */
 final class CallWatch {
-  private final Duration patience;
+  private final Duration timeout;
   private final Supplier<Now> clock;
   private volatile @Nullable Now begun;
 
-  CallWatch(Duration patience, Supplier<Now> clock) {
-    this.patience = patience;
+  CallWatch(Duration timeout, Supplier<Now> clock) {
+    this.timeout = timeout;
     this.clock = clock;
   }
 
@@ -30,6 +30,6 @@ final class CallWatch {
 
   boolean isOverdue() {
     Now start = begun;
-    return start != null && clock.get().hasPassed(patience, start.elapsedNanos());
+    return start != null && clock.get().hasPassed(timeout, start.elapsedNanos());
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** The logs of a node, of which a channel can have only one. Thread-safe. */
 final class FollowedChannels {
   private final NodeApi node;
-  private final Duration patience;
+  private final Duration timeout;
   private final Supplier<Now> clock;
   private final Map<ChannelId, RunningLog> logs = new ConcurrentHashMap<>();
   private volatile boolean isStopped;
@@ -22,11 +22,11 @@ final class FollowedChannels {
   /**
    * Creates the set for a node that follows no channel yet.
    *
-   * @param patience how long a block may be missing before its log counts as waiting
+   * @param timeout how long a block may be missing before its log counts as waiting
    */
-  FollowedChannels(NodeApi node, Duration patience, Supplier<Now> clock) {
+  FollowedChannels(NodeApi node, Duration timeout, Supplier<Now> clock) {
     this.node = node;
-    this.patience = patience;
+    this.timeout = timeout;
     this.clock = clock;
   }
 
@@ -34,8 +34,8 @@ final class FollowedChannels {
       ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {
     ChannelId channel = config.channel();
     ConfigurationGate gate = new ConfigurationGate(node, channel);
-    WatchedStore watched = new WatchedStore(store, new CallWatch(patience, clock));
-    CallWatch consuming = new CallWatch(patience, clock);
+    WatchedStore watched = new WatchedStore(store, new CallWatch(timeout, clock));
+    CallWatch consuming = new CallWatch(timeout, clock);
     LogWriter writer = new LogWriter(node, channel, watched, gate, gaps);
     RunningLog log =
         new RunningLog(
@@ -48,7 +48,7 @@ final class FollowedChannels {
                 gate,
                 watched.writes(),
                 consuming,
-                new CallWatch(patience, clock),
+                new CallWatch(timeout, clock),
                 clock),
             () -> logs.remove(channel));
     // A node never delivers a block twice, so a log that came after the join could miss blocks.

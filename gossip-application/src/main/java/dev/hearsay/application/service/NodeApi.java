@@ -79,7 +79,7 @@ abstract class NodeApi implements CommitService {
   NodeApi(NodeSettings settings, NodePorts ports, Supplier<Now> clock) {
     this.ports = ports;
     this.ledgers = new Ledgers(clock, ports.metrics());
-    this.followed = new FollowedChannels(this, settings.channels().blocks().lossPatience(), clock);
+    this.followed = new FollowedChannels(this, settings.channels().blocks().lossTimeout(), clock);
     this.deliverCalls = new DeliverCallLog(clock);
     this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  *
  * <p>An abandoned subscription must not block its channel for other subscribers. The node therefore
  * closes a subscription that holds too many blocks and has not been read for the duration of {@code
- * ServiceSettings.readerPatience}. The queued messages can still be read, after which reading
- * throws {@link SubscriptionCutOffException}. Subscribe again to continue.
+ * ServiceSettings.readerTimeout}. The queued messages can still be read, after which reading throws
+ * {@link SubscriptionCutOffException}. Subscribe again to continue.
  *
  * <p>The subscription ends when it is closed or when the node stops. Closing it discards unread
  * messages. If the node stops, the queued messages can still be read.

@@ -11,7 +11,7 @@ public final class SubscriptionCutOffException extends IllegalStateException {
 
   SubscriptionCutOffException() {
     super(
-        "subscription closed: too many unread blocks for longer than readerPatience; subscribe"
+        "subscription closed: too many unread blocks for longer than readerTimeout; subscribe"
             + " again");
   }
 }

@@ -197,7 +197,7 @@ final class SubscriptionQueues {
     Route<?> route = routes.get(subscription);
     if (route != null && route.queue().cutOffIfUnread()) {
       unsubscribe(subscription);
-      metrics.on(new GossipEvent.SubscriberCutOff(settings.readerPatience()));
+      metrics.on(new GossipEvent.SubscriberCutOff(settings.readerTimeout()));
     }
   }
 

@@ -117,7 +117,7 @@ class ServiceBackpressureTest {
   @Test
   void subscriberThatNeverReadsIsClosedWithAnException() throws InterruptedException {
     RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob", SMALL_BUFFERS.withReaderPatience(Duration.ofMillis(100)));
+    RunningNode bob = nodes.start("bob", SMALL_BUFFERS.withReaderTimeout(Duration.ofMillis(100)));
     nodes.joinChannel();
     Subscription<ChannelMessage> never = bob.accept(MessageFilter.blocksOf(CHANNEL));
     try (Subscription<ChannelMessage> quick = bob.accept(MessageFilter.blocksOf(CHANNEL))) {

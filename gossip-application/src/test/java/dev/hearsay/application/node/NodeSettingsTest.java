@@ -13,7 +13,7 @@ class NodeSettingsTest {
 
   @Test
   void fasterNodesWaitLessAfterFailedDials() {
-    ConnectionSettings.Dialling fast = DEFAULTS.faster(10).connections().dialling();
+    ConnectionSettings.Dialing fast = DEFAULTS.faster(10).connections().dialing();
 
     assertThat(fast.firstBackOff()).isEqualTo(Duration.ofMillis(25));
     assertThat(fast.longestBackOff()).isEqualTo(Duration.ofMillis(2_500));
@@ -24,6 +24,6 @@ class NodeSettingsTest {
     ConnectionSettings fast = DEFAULTS.faster(10).connections();
 
     assertThat(fast.handshakeTimeout()).isEqualTo(DEFAULTS.connections().handshakeTimeout());
-    assertThat(fast.dialling().timeout()).isEqualTo(DEFAULTS.connections().dialling().timeout());
+    assertThat(fast.dialing().timeout()).isEqualTo(DEFAULTS.connections().dialing().timeout());
   }
 }

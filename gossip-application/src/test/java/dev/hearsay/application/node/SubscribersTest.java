@@ -393,8 +393,6 @@ class SubscribersTest {
   }
 
   private static ServiceSettings settings(int items, long bytes) {
-    return ServiceSettings.defaults()
-        .withUnread(new Load(items, bytes))
-        .withReaderPatience(TIMEOUT);
+    return ServiceSettings.defaults().withUnread(new Load(items, bytes)).withReaderTimeout(TIMEOUT);
   }
 }

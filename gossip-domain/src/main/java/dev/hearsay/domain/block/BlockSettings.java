@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * blocks are pulled.
  *
  * @param pull the pull intervals and limits
- * @param gapPatience how long to wait for a missing block to be pushed before pulling it
+ * @param gapTimeout how long to wait for a missing block to be pushed before pulling it
  * @param store the limits on stored blocks
  * @param checks the limits on verification
  * @param rememberedNumbers the maximum number of runs to track, where a run is a sequence of
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *     skipped
  */
 public record BlockSettings(
-    PullSettings pull, Duration gapPatience, Store store, Checks checks, int rememberedNumbers) {
+    PullSettings pull, Duration gapTimeout, Store store, Checks checks, int rememberedNumbers) {
 
   private static final int PULL_INTERVALS_PER_TTL = 100;
   private static final int PULL_INTERVALS_UNTIL_LOST = 3;
@@ -90,7 +90,7 @@ public record BlockSettings(
    * @throws IllegalArgumentException if a value is invalid; the message identifies the value
    */
   public BlockSettings {
-    Require.notNegative("gapPatience", gapPatience);
+    Require.notNegative("gapTimeout", gapTimeout);
     Require.positive("rememberedNumbers", rememberedNumbers);
   }
 
@@ -99,7 +99,7 @@ public record BlockSettings(
    * before this node joined. For any other missing block, the wait equals the time to live of
    * stored blocks. Neither wait applies once the subscribers have no room for later blocks.
    */
-  public Duration lossPatience() {
+  public Duration lossTimeout() {
     return pull.pullInterval().multipliedBy(PULL_INTERVALS_UNTIL_LOST);
   }
 
@@ -120,7 +120,7 @@ public record BlockSettings(
   public BlockSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.pull = pull;
-    values.gapPatience = gapPatience;
+    values.gapTimeout = gapTimeout;
     values.store = store;
     values.checks = checks;
     values.rememberedNumbers = rememberedNumbers;
@@ -146,7 +146,7 @@ public record BlockSettings(
   public BlockSettings faster(int factor) {
     return with(faster -> {
       faster.pull = pull.faster(factor);
-      faster.gapPatience = gapPatience.dividedBy(factor);
+      faster.gapTimeout = gapTimeout.dividedBy(factor);
       faster.store =
           new Store(store.maxBytes(), store.ttl().dividedBy(factor), store.maxBlockCount());
     });
@@ -161,7 +161,7 @@ public record BlockSettings(
   public static final class Builder {
     public PullSettings pull =
         PullSettings.defaults().with(pull -> pull.earlyRoundGap = Duration.ofMillis(200));
-    public Duration gapPatience = Duration.ofMillis(100);
+    public Duration gapTimeout = Duration.ofMillis(100);
     public Store store = storeFor(pull);
     public Checks checks = Checks.defaults();
     public int rememberedNumbers = 100_000;
@@ -169,7 +169,7 @@ public record BlockSettings(
     private Builder() {}
 
     private BlockSettings build() {
-      return new BlockSettings(pull, gapPatience, store, checks, rememberedNumbers);
+      return new BlockSettings(pull, gapTimeout, store, checks, rememberedNumbers);
     }
   }
 }

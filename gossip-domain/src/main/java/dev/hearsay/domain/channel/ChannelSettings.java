@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param requestStateInfoInterval how often other peers are asked for their StateInfos
  * @param pullPeerNum how many members are asked at a time
  * @param earlyRequestGap the minimum time between two requests when a StateInfo is missing
- * @param snapshotPatience how long to wait for a peer to answer a snapshot request
+ * @param snapshotTimeout how long to wait for a peer to answer a snapshot request
  * @param membershipTrackerInterval how often changes in the channel's membership are reported
  * @param sweepInterval how often the StateInfos of former members are removed
  * @param leadershipMemory how long a leadership message supersedes older ones
@@ -31,7 +31,7 @@ public record ChannelSettings(
     Duration requestStateInfoInterval,
     int pullPeerNum,
     Duration earlyRequestGap,
-    Duration snapshotPatience,
+    Duration snapshotTimeout,
     Duration membershipTrackerInterval,
     Duration sweepInterval,
     Duration leadershipMemory,
@@ -52,7 +52,7 @@ public record ChannelSettings(
     Require.positive("publishStateInfoInterval", publishStateInfoInterval);
     Require.positive("requestStateInfoInterval", requestStateInfoInterval);
     Require.positive("earlyRequestGap", earlyRequestGap);
-    Require.positive("snapshotPatience", snapshotPatience);
+    Require.positive("snapshotTimeout", snapshotTimeout);
     Require.positive("membershipTrackerInterval", membershipTrackerInterval);
     Require.positive("sweepInterval", sweepInterval);
     Require.positive("leadershipMemory", leadershipMemory);
@@ -88,7 +88,7 @@ public record ChannelSettings(
     values.requestStateInfoInterval = requestStateInfoInterval;
     values.pullPeerNum = pullPeerNum;
     values.earlyRequestGap = earlyRequestGap;
-    values.snapshotPatience = snapshotPatience;
+    values.snapshotTimeout = snapshotTimeout;
     values.membershipTrackerInterval = membershipTrackerInterval;
     values.sweepInterval = sweepInterval;
     values.leadershipMemory = leadershipMemory;
@@ -116,7 +116,7 @@ public record ChannelSettings(
       faster.publishStateInfoInterval = publishStateInfoInterval.dividedBy(factor);
       faster.requestStateInfoInterval = requestStateInfoInterval.dividedBy(factor);
       faster.earlyRequestGap = earlyRequestGap.dividedBy(factor);
-      faster.snapshotPatience = snapshotPatience.dividedBy(factor);
+      faster.snapshotTimeout = snapshotTimeout.dividedBy(factor);
       faster.membershipTrackerInterval = membershipTrackerInterval.dividedBy(factor);
       faster.sweepInterval = sweepInterval.dividedBy(factor);
       faster.leadershipMemory = leadershipMemory.dividedBy(factor);
@@ -142,7 +142,7 @@ public record ChannelSettings(
     public Duration requestStateInfoInterval = Duration.ofSeconds(4);
     public int pullPeerNum = 3;
     public Duration earlyRequestGap = Duration.ofMillis(500);
-    public Duration snapshotPatience = Duration.ofSeconds(10);
+    public Duration snapshotTimeout = Duration.ofSeconds(10);
     public Duration membershipTrackerInterval = Duration.ofSeconds(5);
     public Duration sweepInterval = Duration.ofSeconds(20);
     public Duration leadershipMemory = Duration.ofSeconds(100);
@@ -159,7 +159,7 @@ public record ChannelSettings(
           requestStateInfoInterval,
           pullPeerNum,
           earlyRequestGap,
-          snapshotPatience,
+          snapshotTimeout,
           membershipTrackerInterval,
           sweepInterval,
           leadershipMemory,

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  *     peer may take to close its side of a link that this node has closed
  * @param links the limits on links
  * @param lanes the limits on send queues
- * @param dialling the limits on dials
+ * @param dialing the limits on dials
  * @param maxPendingAcks the maximum number of messages waiting for an acknowledgment
  */
 public record ConnectionSettings(
@@ -23,7 +23,7 @@ public record ConnectionSettings(
     Duration grace,
     Links links,
     Lanes lanes,
-    Dialling dialling,
+    Dialing dialing,
     int maxPendingAcks) {
 
   /** Validates the settings. */
@@ -51,7 +51,7 @@ public record ConnectionSettings(
     values.grace = grace;
     values.links = links;
     values.lanes = lanes;
-    values.dialling = dialling;
+    values.dialing = dialing;
     values.maxPendingAcks = maxPendingAcks;
     change.accept(values);
     return values.build();
@@ -170,7 +170,7 @@ public record ConnectionSettings(
    *     failure
    * @param longestBackOff the maximum delay ({@code reconnectInterval})
    */
-  public record Dialling(
+  public record Dialing(
       int concurrent,
       int waiting,
       Duration timeout,
@@ -179,7 +179,7 @@ public record ConnectionSettings(
       Duration longestBackOff) {
 
     /** Validates the limits and checks that they are consistent with each other. */
-    public Dialling {
+    public Dialing {
       Require.positive("concurrent dials", concurrent);
       Require.positive("waiting dials", waiting);
       Require.positive("dial timeout", timeout);
@@ -196,7 +196,7 @@ public record ConnectionSettings(
      * Returns a modified copy of these limits. For example: {@code with(values -> values.concurrent
      * = 8)}.
      */
-    public Dialling with(Consumer<Builder> change) {
+    public Dialing with(Consumer<Builder> change) {
       Builder values = new Builder();
       values.concurrent = concurrent;
       values.waiting = waiting;
@@ -219,8 +219,8 @@ public record ConnectionSettings(
 
       private Builder() {}
 
-      private Dialling build() {
-        return new Dialling(
+      private Dialing build() {
+        return new Dialing(
             concurrent, waiting, timeout, attemptsBeforeDead, firstBackOff, longestBackOff);
       }
     }
@@ -231,10 +231,10 @@ public record ConnectionSettings(
    * factor}.
    */
   public ConnectionSettings faster(int factor) {
-    return withDialling(
-        dialling.with(faster -> {
-          faster.firstBackOff = dialling.firstBackOff().dividedBy(factor);
-          faster.longestBackOff = dialling.longestBackOff().dividedBy(factor);
+    return withDialing(
+        dialing.with(faster -> {
+          faster.firstBackOff = dialing.firstBackOff().dividedBy(factor);
+          faster.longestBackOff = dialing.longestBackOff().dividedBy(factor);
         }));
   }
 
@@ -262,8 +262,8 @@ public record ConnectionSettings(
   }
 
   /** Returns a copy of these settings with the given dial limits. */
-  public ConnectionSettings withDialling(Dialling other) {
-    return with(values -> values.dialling = other);
+  public ConnectionSettings withDialing(Dialing other) {
+    return with(values -> values.dialing = other);
   }
 
   /** Returns a copy of these settings with the given limit on pending acknowledgments. */
@@ -279,14 +279,13 @@ public record ConnectionSettings(
     public Duration grace = Duration.ofSeconds(2);
     public Links links = new Links.Builder().build();
     public Lanes lanes = new Lanes(200, 8 << 20, 8 << 20);
-    public Dialling dialling = new Dialling.Builder().build();
+    public Dialing dialing = new Dialing.Builder().build();
     public int maxPendingAcks = 10_000;
 
     private Builder() {}
 
     private ConnectionSettings build() {
-      return new ConnectionSettings(
-          handshakeTimeout, grace, links, lanes, dialling, maxPendingAcks);
+      return new ConnectionSettings(handshakeTimeout, grace, links, lanes, dialing, maxPendingAcks);
     }
   }
 }

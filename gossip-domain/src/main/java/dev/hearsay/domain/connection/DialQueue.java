@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class DialQueue<D> {
 
-  private final ConnectionSettings.Dialling limits;
+  private final ConnectionSettings.Dialing limits;
   private final Consumer<D> start;
   private final LinkedHashSet<D> running = new LinkedHashSet<>();
   private final LinkedHashSet<D> waiting = new LinkedHashSet<>();
@@ -24,7 +24,7 @@ final class DialQueue<D> {
    * @param start the callback that starts a dial; {@link #ended} must be called when the dial
    *     finishes
    */
-  DialQueue(ConnectionSettings.Dialling limits, Consumer<D> start) {
+  DialQueue(ConnectionSettings.Dialing limits, Consumer<D> start) {
     this.limits = limits;
     this.start = start;
   }

@@ -45,7 +45,7 @@ final class Dialer {
   Dialer(ConnectionContext context, PendingAcks acks) {
     this.context = context;
     this.acks = acks;
-    ConnectionSettings.Dialling settings = context.settings().dialling();
+    ConnectionSettings.Dialing settings = context.settings().dialing();
     this.backOff = new BackOff(settings, context.ports().randomness().fork("back-off"));
     this.attemptsBeforeDead = settings.attemptsBeforeDead();
     this.queue = new DialQueue<>(settings, this::start);
@@ -119,7 +119,7 @@ final class Dialer {
     Link link = context.links().add(LinkId.outbound(++count), dial);
     running.put(dial, link);
     context.emit(new DialStarted(dial.endpoint()));
-    context.schedule(context.settings().dialling().timeout(), new DialTimeout(link.id()));
+    context.schedule(context.settings().dialing().timeout(), new DialTimeout(link.id()));
     context.comm().dial(link.id(), dial.endpoint());
   }
 
@@ -302,7 +302,7 @@ final class Dialer {
     private final long longestMillis;
     private final Randomness randomness;
 
-    BackOff(ConnectionSettings.Dialling settings, Randomness randomness) {
+    BackOff(ConnectionSettings.Dialing settings, Randomness randomness) {
       this.firstMillis = Math.max(1, settings.firstBackOff().toMillis());
       this.longestMillis = Math.max(firstMillis, settings.longestBackOff().toMillis());
       this.randomness = randomness;

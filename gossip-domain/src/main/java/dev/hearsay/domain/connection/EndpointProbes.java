@@ -30,7 +30,7 @@ final class EndpointProbes {
   EndpointProbes(ConnectionContext context, Dialer dialer) {
     this.context = context;
     this.dialer = dialer;
-    this.pings = new DialQueue<>(context.settings().dialling(), this::startPing);
+    this.pings = new DialQueue<>(context.settings().dialing(), this::startPing);
   }
 
   /** Pings an endpoint. An endpoint that cannot be pinged is reported as not answering. */

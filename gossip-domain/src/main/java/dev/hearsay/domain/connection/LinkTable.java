@@ -159,7 +159,7 @@ final class LinkTable {
     if (peers.size() < sweepAt) {
       return;
     }
-    long keptNanos = settings.dialling().longestBackOff().toNanos();
+    long keptNanos = settings.dialing().longestBackOff().toNanos();
     peers
         .values()
         .removeIf(peer -> peer.isIdle() && now.elapsedNanos() - peer.notBeforeNanos() >= keptNanos);

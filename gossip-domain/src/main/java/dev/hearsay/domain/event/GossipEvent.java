@@ -294,9 +294,9 @@ public sealed interface GossipEvent {
    * The node closed a subscription that had too many unread blocks. Closing the subscription allows
    * the node to resume accepting blocks in the channels that the subscription covered.
    *
-   * @param patience the timeout; nothing was read from the subscription for at least this long
+   * @param timeout the timeout; nothing was read from the subscription for at least this long
    */
-  record SubscriberCutOff(Duration patience) implements GossipEvent {}
+  record SubscriberCutOff(Duration timeout) implements GossipEvent {}
 
   // ---- Components built on top of gossip ----
 

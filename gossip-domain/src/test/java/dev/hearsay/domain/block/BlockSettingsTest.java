@@ -23,7 +23,7 @@ class BlockSettingsTest {
     BlockSettings faster = DEFAULTS.faster(10);
 
     assertThat(faster.pull()).isEqualTo(DEFAULTS.pull().faster(10));
-    assertThat(faster.gapPatience()).isEqualTo(Duration.ofMillis(10));
+    assertThat(faster.gapTimeout()).isEqualTo(Duration.ofMillis(10));
     assertThat(faster.store().ttl()).isEqualTo(Duration.ofSeconds(40));
     assertThat(faster.store().maxBytes()).isEqualTo(DEFAULTS.store().maxBytes());
   }
@@ -36,8 +36,8 @@ class BlockSettingsTest {
     assertRejected(() -> new BlockSettings.Store(1, ttl, -1), "maxBlockCount is -1");
     assertRejected(() -> new BlockSettings.Checks(1, 0, 1, 1), "at least 1");
     assertRejected(
-        () -> DEFAULTS.with(settings -> settings.gapPatience = Duration.ofMillis(-1)),
-        "gapPatience is PT-0.001S");
+        () -> DEFAULTS.with(settings -> settings.gapTimeout = Duration.ofMillis(-1)),
+        "gapTimeout is PT-0.001S");
     assertRejected(
         () -> DEFAULTS.with(settings -> settings.rememberedNumbers = 0), "rememberedNumbers is 0");
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class BackOffTest {
 
   private final BackOff backOff =
-      new BackOff(ConnectionSettings.defaults().dialling(), new TestRandomness(7));
+      new BackOff(ConnectionSettings.defaults().dialing(), new TestRandomness(7));
 
   @Test
   void firstDelayIsRandomBetweenHalfOfTheFirstBackOffAndAllOfIt() {

@@ -4,7 +4,7 @@ package dev.hearsay.domain.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.hearsay.domain.connection.ConnectionSettings.Dialling;
+import dev.hearsay.domain.connection.ConnectionSettings.Dialing;
 import dev.hearsay.domain.connection.ConnectionSettings.Links;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -18,7 +18,7 @@ class ConnectionSettingsTest {
   void defaultsAreThoseOfFabric() {
     assertThat(DEFAULTS.handshakeTimeout()).isEqualTo(Duration.ofSeconds(2));
     assertThat(DEFAULTS.lanes().messages()).isEqualTo(200);
-    assertThat(DEFAULTS.dialling().longestBackOff()).isEqualTo(Duration.ofSeconds(25));
+    assertThat(DEFAULTS.dialing().longestBackOff()).isEqualTo(Duration.ofSeconds(25));
   }
 
   @Test
@@ -30,7 +30,7 @@ class ConnectionSettingsTest {
     assertRejected("lane messages", () -> new ConnectionSettings.Lanes(0, 1, 1));
     assertRejected(
         "longestBackOff",
-        () -> DEFAULTS.dialling().with(dialling -> dialling.longestBackOff = Duration.ofMillis(1)));
+        () -> DEFAULTS.dialing().with(dialing -> dialing.longestBackOff = Duration.ofMillis(1)));
   }
 
   @Test
@@ -46,7 +46,7 @@ class ConnectionSettingsTest {
 
   @Test
   void everyDialLimitMustBePositive() {
-    Dialling dials = DEFAULTS.dialling();
+    Dialing dials = DEFAULTS.dialing();
     assertRejected("concurrent dials", () -> dials.with(it -> it.concurrent = 0));
     assertRejected("waiting dials", () -> dials.with(it -> it.waiting = 0));
     assertRejected("dial timeout", () -> dials.with(it -> it.timeout = Duration.ZERO));
@@ -57,7 +57,7 @@ class ConnectionSettingsTest {
   @Test
   void backOffMayBeAConstantDay() {
     Duration day = Duration.ofDays(1);
-    assertThat(new Dialling(1, 1, day, 1, day, day).longestBackOff()).isEqualTo(day);
+    assertThat(new Dialing(1, 1, day, 1, day, day).longestBackOff()).isEqualTo(day);
   }
 
   private static void assertRejected(String name, ThrowingCallable change) {

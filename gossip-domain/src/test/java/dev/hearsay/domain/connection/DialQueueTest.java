@@ -15,10 +15,10 @@ class DialQueueTest {
   private final DialQueue<String> queue =
       new DialQueue<>(
           ConnectionSettings.defaults()
-              .dialling()
-              .with(dialling -> {
-                dialling.concurrent = 1;
-                dialling.waiting = 2;
+              .dialing()
+              .with(dialing -> {
+                dialing.concurrent = 1;
+                dialing.waiting = 2;
               }),
           started::add);
 

@@ -71,12 +71,12 @@ class DialerTest {
 
   private static ConnectionSettings withDials(int concurrent, int waiting) {
     ConnectionSettings defaults = ConnectionSettings.defaults();
-    return defaults.withDialling(
+    return defaults.withDialing(
         defaults
-            .dialling()
-            .with(dialling -> {
-              dialling.concurrent = concurrent;
-              dialling.waiting = waiting;
+            .dialing()
+            .with(dialing -> {
+              dialing.concurrent = concurrent;
+              dialing.waiting = waiting;
             }));
   }
 

@@ -212,12 +212,12 @@ class EndpointProbesTest {
     ConnectionSettings defaults = ConnectionSettings.defaults();
     ConnectionsFixture small =
         new ConnectionsFixture(
-            defaults.withDialling(
+            defaults.withDialing(
                 defaults
-                    .dialling()
-                    .with(dialling -> {
-                      dialling.concurrent = 1;
-                      dialling.waiting = 1;
+                    .dialing()
+                    .with(dialing -> {
+                      dialing.concurrent = 1;
+                      dialing.waiting = 1;
                     })));
     small.send(ANN, Lane.MEMBERSHIP, "hello");
     small.connections.identify(ConnectionsFixture.endpointOf(ZOE), small.now());

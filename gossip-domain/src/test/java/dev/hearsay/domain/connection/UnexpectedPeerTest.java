@@ -55,7 +55,7 @@ class UnexpectedPeerTest {
   }
 
   @Test
-  void diallingThisNodeInsteadOfThePeerFails() {
+  void dialingThisNodeInsteadOfThePeerFails() {
     node.send(ANN, Lane.MEMBERSHIP, "hello");
     node.establish(node.lastDial(), SELF);
 

@@ -24,7 +24,7 @@ final class SharedServerModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    bind(Listen.class).toInstance(new Listen.EmbeddersServer());
+    bind(Listen.class).toInstance(new Listen.SharedServer());
     // A service cannot be added to a server that has been built, so the node must not start later.
     bind(GossipService.class)
         .annotatedWith(Names.named("hearsay.eager"))

@@ -116,7 +116,7 @@ public final class BlockFetcher {
 
   private Duration gapTimeout() {
     Duration delay = extension.get().pullDelay();
-    return delay.compareTo(settings.gapPatience()) > 0 ? delay : settings.gapPatience();
+    return delay.compareTo(settings.gapTimeout()) > 0 ? delay : settings.gapTimeout();
   }
 
   public void start() {

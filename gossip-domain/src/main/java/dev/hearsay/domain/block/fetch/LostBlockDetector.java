@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       for later blocks. Waiting would lose those later blocks too, which would cause the next
  *       gap.
  *   <li>{@link #lostBeforeJoining}: They have been unavailable for {@code
- *       BlockSettings.lossPatience}, and are below the first block that this node received. The
- *       node keeps waiting if a local peer that may offer them has left and could return, or has
- *       pushed a newer block but is not yet known to be in the channel.
+ *       BlockSettings.lossTimeout}, and are below the first block that this node received. The node
+ *       keeps waiting if a local peer that may offer them has left and could return, or has pushed
+ *       a newer block but is not yet known to be in the channel.
  *   <li>{@link #hasGapExpired}: Their gap has remained the lowest gap for as long as blocks are
  *       stored (their time to live). This happens even if peers claim to have the blocks.
  * </ul>
@@ -94,7 +94,7 @@ final class LostBlockDetector {
     this.peers = context.peers();
     this.gate = context.gate();
     this.ranges = ranges;
-    this.lossTimeout = context.settings().lossPatience();
+    this.lossTimeout = context.settings().lossTimeout();
     this.lifetime = context.settings().store().ttl();
     this.frozenAfter = lossTimeout.plus(context.sweepInterval());
   }

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A gap below a delivered block proves that a block is missing, whereas a height published by a
  * peer is only a claim. In both cases, pushes may still be in transit, so a block becomes overdue
- * only if it is neither delivered nor being verified after a wait of at least {@code gapPatience}.
- * A claim may be false, so it triggers only a regular pull round. A gap triggers an urgent round,
- * but each gap does so only once.
+ * only if it is neither delivered nor being verified after a wait of at least {@code gapTimeout}. A
+ * claim may be false, so it triggers only a regular pull round. A gap triggers an urgent round, but
+ * each gap does so only once.
  */
 public final class MissingBlocks {
 

@@ -39,7 +39,7 @@ final class Suspicion {
   private final DeliveryPorts ports;
 
   /** How long a lag or a silence lasts before it is suspicious, and the grace after a proof. */
-  private final Duration patience;
+  private final Duration gracePeriod;
 
   /** How long an unanswered probe counts. The report is repeated after each attempt to connect. */
   private final Duration reportLifetime;
@@ -72,7 +72,7 @@ final class Suspicion {
     this.channel = channel;
     this.owner = owner;
     this.ports = ports;
-    this.patience = settings.lagTimeout().dividedBy(WAITS_PER_LAG_TIMEOUT);
+    this.gracePeriod = settings.lagTimeout().dividedBy(WAITS_PER_LAG_TIMEOUT);
     this.reportLifetime = settings.connectTimeout().multipliedBy(2);
     this.busyNanos = now.elapsedNanos();
     this.levelNanos = busyNanos;
@@ -105,14 +105,14 @@ final class Suspicion {
   Optional<Proof> check(
       Orderer orderer, long next, boolean isDoubted, OrderingService service, Now now) {
     if (proof != null) {
-      return Optional.of(proof).filter(known -> now.hasPassed(patience, known.nanos()));
+      return Optional.of(proof).filter(known -> now.hasPassed(gracePeriod, known.nanos()));
     }
     if (isLevel(next)) {
       levelNanos = now.elapsedNanos();
     }
     boolean isLagging =
-        now.hasPassed(patience, busyNanos)
-            && (hasLaggedFor(patience, now) || isBelow(next, owner.reportedHeight()));
+        now.hasPassed(gracePeriod, busyNanos)
+            && (hasLaggedFor(gracePeriod, now) || isBelow(next, owner.reportedHeight()));
     List<Orderer> others =
         service.orderers().stream()
             .filter(other -> !other.endpoint().equals(orderer.endpoint()))
@@ -133,7 +133,7 @@ final class Suspicion {
   private boolean isSilent(OrderingService service, Now now) {
     return (unansweredNanos != null && unansweredNanos >= busyNanos && isUnanswered(now))
         || (service.consensusType().equals(BYZANTINE_FAULT_TOLERANT)
-            && now.hasPassed(patience, busyNanos));
+            && now.hasPassed(gracePeriod, busyNanos));
   }
 
   private void ask(long next, List<Orderer> orderers, Now now) {

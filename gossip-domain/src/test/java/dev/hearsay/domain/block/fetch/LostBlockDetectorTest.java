@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class LostBlockDetectorTest {
 
   private static final BlockSettings SETTINGS = BlockSettings.defaults();
-  private static final Duration SOON = SETTINGS.lossPatience();
+  private static final Duration SOON = SETTINGS.lossTimeout();
   private static final Duration A_FEW_ROUNDS = Duration.ofSeconds(15);
   private static final Duration LIFETIME = SETTINGS.store().ttl();
 

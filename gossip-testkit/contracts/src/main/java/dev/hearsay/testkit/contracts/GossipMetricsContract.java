@@ -52,7 +52,7 @@ public abstract class GossipMetricsContract {
    * Returns how long a call may take before it is considered blocked. The default is {@linkplain
    * dev.hearsay.testkit.contracts the contracts' timeout}.
    */
-  protected Duration patience() {
+  protected Duration timeout() {
     return ContractTimeout.get();
   }
 
@@ -157,12 +157,12 @@ public abstract class GossipMetricsContract {
         "the listener",
         () -> {
           try {
-            action.get(patience().toMillis(), TimeUnit.MILLISECONDS);
+            action.get(timeout().toMillis(), TimeUnit.MILLISECONDS);
             return action;
           } catch (ExecutionException e) {
             throw new AssertionError("the listener threw an exception", e.getCause());
           } catch (TimeoutException e) {
-            throw new ContractTimeout.Expired("the listener's caller is still blocked", patience());
+            throw new ContractTimeout.Expired("the listener's caller is still blocked", timeout());
           }
         });
   }

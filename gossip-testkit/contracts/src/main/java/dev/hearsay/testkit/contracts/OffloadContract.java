@@ -64,14 +64,14 @@ public abstract class OffloadContract {
    * Returns how long a test waits for a result, in real time. The default is {@linkplain
    * dev.hearsay.testkit.contracts the contracts' timeout}.
    */
-  protected Duration patience() {
+  protected Duration timeout() {
     return ContractTimeout.get();
   }
 
   @BeforeEach
   void begin() {
-    answers = new ResultQueue<>(this::letTimePass, patience());
-    failures = new ResultQueue<>(this::letTimePass, patience());
+    answers = new ResultQueue<>(this::letTimePass, timeout());
+    failures = new ResultQueue<>(this::letTimePass, timeout());
     offload = offload(this::receive, failures);
   }
 

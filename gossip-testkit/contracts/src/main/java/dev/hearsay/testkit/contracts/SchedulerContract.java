@@ -69,13 +69,13 @@ public abstract class SchedulerContract {
    * Returns how long a test waits for a timer, in real time. The default is {@linkplain
    * dev.hearsay.testkit.contracts the contracts' timeout}.
    */
-  protected Duration patience() {
+  protected Duration timeout() {
     return ContractTimeout.get();
   }
 
   @BeforeEach
   void begin() {
-    fired = new ResultQueue<>(this::letTimePass, patience());
+    fired = new ResultQueue<>(this::letTimePass, timeout());
     scheduler = scheduler(this::receive);
   }
 

@@ -166,7 +166,7 @@ class GossipMetricsContractTest {
     }
 
     @Override
-    protected Duration patience() {
+    protected Duration timeout() {
       return Duration.ofSeconds(2);
     }
   }

@@ -165,7 +165,7 @@ class OffloadContractTest {
     }
 
     @Override
-    protected Duration patience() {
+    protected Duration timeout() {
       return Duration.ZERO;
     }
   }

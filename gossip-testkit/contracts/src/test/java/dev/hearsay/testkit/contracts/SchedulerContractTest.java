@@ -158,7 +158,7 @@ class SchedulerContractTest {
     }
 
     @Override
-    protected Duration patience() {
+    protected Duration timeout() {
       return Duration.ZERO;
     }
   }

@@ -64,11 +64,11 @@ public record Heartbeats(Duration aliveTimeInterval, Duration aliveExpirationTim
 
   private ConnectionSettings in(ConnectionSettings connections) {
     return connections.with(changed ->
-        changed.dialling =
-            changed.dialling.with(dialling -> {
-              dialling.firstBackOff =
-                  shorter(dialling.firstBackOff, aliveExpirationTimeout.dividedBy(FIRST_BACK_OFFS));
-              dialling.longestBackOff = aliveExpirationTimeout;
+        changed.dialing =
+            changed.dialing.with(dialing -> {
+              dialing.firstBackOff =
+                  shorter(dialing.firstBackOff, aliveExpirationTimeout.dividedBy(FIRST_BACK_OFFS));
+              dialing.longestBackOff = aliveExpirationTimeout;
             }));
   }
 

@@ -72,7 +72,7 @@ class ContractMessagesTest {
     }
 
     @Override
-    protected Duration patience() {
+    protected Duration timeout() {
       return Duration.ZERO;
     }
   }

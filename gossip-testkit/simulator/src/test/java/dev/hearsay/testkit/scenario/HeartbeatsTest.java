@@ -38,7 +38,7 @@ class HeartbeatsTest {
     assertThat(node.discovery().aliveExpirationTimeout()).isEqualTo(Duration.ofSeconds(10));
     assertThat(node.discovery().reconnectInterval()).isEqualTo(Duration.ofSeconds(10));
     assertThat(node.discovery().responseTimeout()).isEqualTo(Duration.ofSeconds(2));
-    assertThat(node.connections().dialling().longestBackOff()).isEqualTo(Duration.ofSeconds(10));
+    assertThat(node.connections().dialing().longestBackOff()).isEqualTo(Duration.ofSeconds(10));
   }
 
   @Test

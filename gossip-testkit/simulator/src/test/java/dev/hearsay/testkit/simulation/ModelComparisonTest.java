@@ -56,7 +56,7 @@ class ModelComparisonTest {
         .isCloseTo(push.copies(), within(TOLERANCE * deviation * push.fanOut()));
     assertThat(routes.pushed + routes.pulled).isGreaterThan(BLOCKS * 98);
     assertThat(routes.repairs).hasSizeGreaterThan(BLOCKS);
-    Duration timeout = BlockSettings.defaults().gapPatience();
+    Duration timeout = BlockSettings.defaults().gapTimeout();
     Duration repair = new PullRepair(Duration.ofMillis(3)).onEvidence(timeout);
     assertThat(routes.meanRepair()).isCloseTo(repair, repair.dividedBy(4));
   }

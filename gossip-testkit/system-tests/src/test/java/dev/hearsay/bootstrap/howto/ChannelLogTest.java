@@ -413,7 +413,7 @@ class ChannelLogTest {
             fast.service()
                 .with(limits -> {
                   limits.unreadBlocks = new Load(5, 1 << 20);
-                  limits.readerPatience = Duration.ofMillis(500);
+                  limits.readerTimeout = Duration.ofMillis(500);
                 }));
     CompletableFuture<Void> database = new CompletableFuture<>();
     GossipService reader = nodes.start("reader", ORG, impatient, event -> {});

@@ -37,7 +37,7 @@ class TlsLibraryLogTest {
     KeyFiles files = new KeyFiles(tls.resolve("server.crt"), tls.resolve("server.key"));
     GrpcSettings settings =
         GrpcSettings.defaults(
-            new Listen.EmbeddersServer(), MutualTls.of(files, List.of(tls.resolve("ca.crt"))));
+            new Listen.SharedServer(), MutualTls.of(files, List.of(tls.resolve("ca.crt"))));
     try (LogCapture log = new LogCapture("dev.hearsay.grpc");
         GrpcTransports transports = new GrpcTransports(1)) {
       GrpcComm comm = new GrpcComm(settings, transports);

@@ -397,7 +397,7 @@ public final class NodeBuilder {
    * describes.
    */
   public GossipGrpcService grpcService() {
-    GrpcComm comm = grpc(new Listen.EmbeddersServer());
+    GrpcComm comm = grpc(new Listen.SharedServer());
     transport = TransportAdapter.of(comm, () -> 0);
     return comm.service();
   }

@@ -119,9 +119,9 @@ final class ClosableNode implements AutoCloseable {
   /**
    * Starts the node and its peer.
    *
-   * @param patience how long a subscriber may lag before it is cut off
+   * @param readerTimeout how long a subscriber may lag before it is cut off
    */
-  ClosableNode(SampleChannel network, boolean isEmbedded, Duration patience) {
+  ClosableNode(SampleChannel network, boolean isEmbedded, Duration readerTimeout) {
     this.orderer = network.orderer();
     this.config = ChannelFile.read(network.genesis()).config();
     this.peer = closer.register(startPeer(network));
@@ -140,7 +140,7 @@ final class ClosableNode implements AutoCloseable {
             TlsTrust.NONE,
             this::listen);
     NodeSettings settings =
-        FAST.with(FAST.service().withUnread(new Load(8, 1 << 20)).withReaderPatience(patience));
+        FAST.with(FAST.service().withUnread(new Load(8, 1 << 20)).withReaderTimeout(readerTimeout));
     this.embedded = isEmbedded ? embed(network, settings, ports) : null;
     this.service = embedded == null ? startService(settings, ports) : embedded.service();
     this.name = service.selfMembershipInfo().pkiId().toString();

@@ -217,8 +217,8 @@ final class ClosingTest {
 
     Trial(Pair pair) {
       this.pair = pair;
-      Duration patience = pair.state() == State.CUT_OFF ? Duration.ofMillis(100) : TIMEOUT;
-      this.node = new ClosableNode(network, pair.isEmbedded(), patience);
+      Duration readerTimeout = pair.state() == State.CUT_OFF ? Duration.ofMillis(100) : TIMEOUT;
+      this.node = new ClosableNode(network, pair.isEmbedded(), readerTimeout);
     }
 
     void begin() {

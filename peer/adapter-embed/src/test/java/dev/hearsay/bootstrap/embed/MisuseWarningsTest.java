@@ -143,7 +143,7 @@ final class MisuseWarningsTest {
         SETTINGS
             .service()
             .withUnread(new Load(32, 1 << 20))
-            .withReaderPatience(Duration.ofMillis(300));
+            .withReaderTimeout(Duration.ofMillis(300));
     GossipService node =
         join(
             EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("holder:7051"),

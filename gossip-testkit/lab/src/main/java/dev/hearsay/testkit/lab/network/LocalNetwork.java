@@ -201,8 +201,8 @@ public final class LocalNetwork implements AutoCloseable {
     ConnectionSettings connections = plan.settings().connections();
     return plan.settings()
         .with(
-            connections.withDialling(
-                connections.dialling().with(dialling -> dialling.timeout = DIAL_TIMEOUT)));
+            connections.withDialing(
+                connections.dialing().with(dialing -> dialing.timeout = DIAL_TIMEOUT)));
   }
 
   /** Returns all nodes, ordered by organization and number. */
