@@ -72,7 +72,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("a summary has the channel, the number, the counts, and the last configuration")
-  public void summaryHasTheNumberAndTheLastConfiguration() {
+  void summaryHasTheNumberAndTheLastConfiguration() {
     Chain chain = chain();
     ChannelId channel = chain.channel();
 
@@ -85,7 +85,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("an ordinary block has no configuration")
-  public void ordinaryBlockHasNoConfiguration() {
+  void ordinaryBlockHasNoConfiguration() {
     Bytes block = chain().ordinary();
 
     assertThat(format().configuration(block)).isEmpty();
@@ -95,7 +95,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("a genesis block has members and orderers, but no update")
-  public void genesisBlockHasMembersAndOrderersButNoUpdate() {
+  void genesisBlockHasMembersAndOrderersButNoUpdate() {
     Chain chain = chain();
 
     assertThat(config(chain.genesis()).channel()).isEqualTo(chain.channel());
@@ -107,7 +107,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("an update block has the next configuration")
-  public void updateHasTheNextConfiguration() {
+  void updateHasTheNextConfiguration() {
     Chain chain = chain();
     ConfigTransaction transaction = transaction(chain.update());
 
@@ -121,7 +121,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("an update lists its channel and its signers")
-  public void updateListsItsChannelAndItsSigners() {
+  void updateListsItsChannelAndItsSigners() {
     Chain chain = chain();
     SignedUpdate update = transaction(chain.update()).lastUpdate().orElseThrow();
 
@@ -131,7 +131,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("applying an update's changes produces the new configuration")
-  public void changesOfAnUpdateLeadToItsElements() {
+  void changesOfAnUpdateLeadToItsElements() {
     Chain chain = chain();
     ConfigElements before = transaction(chain.genesis()).elements();
     ConfigTransaction after = transaction(chain.update());
@@ -145,7 +145,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("each organization's group has its MSP ID")
-  public void groupOfEachMemberHasItsMspId() {
+  void groupOfEachMemberHasItsMspId() {
     Bytes genesis = chain().genesis();
     ConfigTransaction transaction = transaction(genesis);
 
@@ -159,7 +159,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("other bytes are not a block")
-  public void otherBytesAreNotABlock() {
+  void otherBytesAreNotABlock() {
     Bytes text = Bytes.utf8("not a block");
 
     assertThat(format().summarize(Bytes.EMPTY)).isEmpty();
@@ -174,7 +174,7 @@ public abstract class BlockFormatContract {
 
   @Test
   @DisplayName("a corrupt block causes only InvalidConfigException")
-  public void damagedBlockFailsOnlyAsAnInvalidConfiguration() {
+  void damagedBlockFailsOnlyAsAnInvalidConfiguration() {
     for (Bytes block : damagedCopiesOf(chain().update())) {
       assertThatCode(() -> readDamaged(block)).doesNotThrowAnyException();
     }

@@ -31,7 +31,7 @@ public abstract class ChannelStoreContract {
   }
 
   @Test
-  public void emptyStoreStartsAtBlockOne() {
+  void emptyStoreStartsAtBlockOne() {
     ChannelStore store = open();
 
     assertThat(store.height()).as("height()").isEqualTo(1);
@@ -41,7 +41,7 @@ public abstract class ChannelStoreContract {
   }
 
   @Test
-  public void blocksSurviveARestart() {
+  void blocksSurviveARestart() {
     var ignored = storeWith(1, 2, 3);
 
     ChannelStore store = open();
@@ -53,7 +53,7 @@ public abstract class ChannelStoreContract {
   }
 
   @Test
-  public void heightIncludesBlocksThatAreNotDurableYet() {
+  void heightIncludesBlocksThatAreNotDurableYet() {
     ChannelStore store = open();
 
     store.append(1, block(1));
@@ -62,7 +62,7 @@ public abstract class ChannelStoreContract {
   }
 
   @Test
-  public void gapKeepsTheEarlierBlocks() {
+  void gapKeepsTheEarlierBlocks() {
     long late = 1L << 40;
     var ignored = storeWith(1, late);
 
@@ -75,7 +75,7 @@ public abstract class ChannelStoreContract {
   }
 
   @Test
-  public void positionIsIndependentOfTheHeightAndSurvivesARestart() {
+  void positionIsIndependentOfTheHeightAndSurvivesARestart() {
     ChannelStore store = storeWith(1, 2);
     assertThat(store.position()).as("position() after append").isEqualTo(1);
     store.savePosition(2);

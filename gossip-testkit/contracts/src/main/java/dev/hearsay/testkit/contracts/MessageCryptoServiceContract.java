@@ -134,20 +134,20 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void peerThatWasNeverValidatedHasNoName() {
+  void peerThatWasNeverValidatedHasNoName() {
     PkiId unknown = new PkiId(Bytes.hex("01".repeat(32)));
     assertThat(world().own().nameOf(unknown)).isEmpty();
   }
 
   @Test
   @DisplayName("the local identity is valid")
-  public void theOwnIdentityIsValid() {
+  void theOwnIdentityIsValid() {
     MessageCryptoService own = world().own();
     assertThat(valid(own, own.self().identity())).isEqualTo(own.self());
   }
 
   @Test
-  public void aPkiIdIsThirtyTwoBytesAndTheSameForAllNodes() {
+  void aPkiIdIsThirtyTwoBytesAndTheSameForAllNodes() {
     World world = world();
     for (MessageCryptoService peer : services(world)) {
       PeerIdentity identity = peer.self().identity();
@@ -159,7 +159,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("untrusted and revoked identities have PKI-IDs")
-  public void aPkiIdNeedsNoTrust() {
+  void aPkiIdNeedsNoTrust() {
     World world = world();
     assertThat(world.own().pkiIdOf(world.strange())).get().matches(PkiId::isWellFormed, "32 bytes");
     assertThat(world.own().pkiIdOf(world.revoked())).get().matches(PkiId::isWellFormed, "32 bytes");
@@ -167,7 +167,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a malformed identity is rejected and has no PKI-ID")
-  public void bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused() {
+  void bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused() {
     MessageCryptoService own = world().own();
     for (PeerIdentity malformed : malformed(own.self().identity())) {
       assertThat(own.validate(malformed)).isInstanceOf(IdentityVerdict.Refused.class);
@@ -178,7 +178,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("validation accepts trusted members and reports their organization")
-  public void membersOfTrustedOrganizationsAreValidAndKnowTheirOrganization() {
+  void membersOfTrustedOrganizationsAreValidAndKnowTheirOrganization() {
     World world = world();
     for (MessageCryptoService peer : services(world)) {
       assertThat(valid(world.own(), peer.self().identity())).isEqualTo(peer.self());
@@ -189,21 +189,21 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("an identity from an untrusted organization is rejected as FOREIGN_IDENTITY")
-  public void anIdentityOfAnOrganizationThatIsNotTrustedIsForeign() {
+  void anIdentityOfAnOrganizationThatIsNotTrustedIsForeign() {
     World world = world();
     assertThat(rejection(world.own(), world.strange())).isEqualTo(Rejection.FOREIGN_IDENTITY);
   }
 
   @Test
   @DisplayName("a revoked identity is rejected as REVOKED_IDENTITY")
-  public void aRevokedIdentityIsRefusedAsRevoked() {
+  void aRevokedIdentityIsRefusedAsRevoked() {
     World world = world();
     assertThat(rejection(world.own(), world.revoked())).isEqualTo(Rejection.REVOKED_IDENTITY);
   }
 
   @Test
   @DisplayName("a forged identity is rejected")
-  public void anIdentityThatItsOrganizationDidNotIssueIsRefused() {
+  void anIdentityThatItsOrganizationDidNotIssueIsRefused() {
     World world = world();
     assertThat(rejection(world.own(), world.forged()))
         .isIn(Rejection.INVALID_IDENTITY, Rejection.FOREIGN_IDENTITY);
@@ -211,7 +211,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("validation reports the expiration time but does not enforce it")
-  public void expiryIsToldAndNotJudged() {
+  void expiryIsToldAndNotJudged() {
     World world = world();
     ValidatedIdentity expired = valid(world.own(), world.expired());
     assertThat(expired.expiresAt()).isEqualTo(world.expiredAt());
@@ -220,7 +220,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("every node can verify a member's signature")
-  public void whatAMemberSignsVerifiesEverywhere() {
+  void whatAMemberSignsVerifiesEverywhere() {
     World world = world();
     for (MessageCryptoService author : services(world)) {
       Bytes signature = author.sign(MESSAGE);
@@ -232,14 +232,14 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("an empty message can be signed and verified")
-  public void anEmptyMessageCanBeSigned() {
+  void anEmptyMessageCanBeSigned() {
     MessageCryptoService own = world().own();
     assertThat(own.verify(own.self(), own.sign(Bytes.EMPTY), Bytes.EMPTY)).isTrue();
   }
 
   @Test
   @DisplayName("a slice of an array is signed and verified like a copy")
-  public void aWindowOnALargerArrayIsSignedLikeItsCopy() {
+  void aWindowOnALargerArrayIsSignedLikeItsCopy() {
     MessageCryptoService own = world().own();
     Bytes window = Bytes.utf8("the signed message is longer").slice(4, MESSAGE.length());
     assertThat(own.verify(own.self(), own.sign(window), MESSAGE)).isTrue();
@@ -248,7 +248,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a signature is valid only for its own message and signer")
-  public void aSignatureIsForItsMessageAndItsAuthorOnly() {
+  void aSignatureIsForItsMessageAndItsAuthorOnly() {
     World world = world();
     Bytes signature = world.colleague().sign(MESSAGE);
     MessageCryptoService own = world.own();
@@ -260,7 +260,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a corrupt signature is rejected")
-  public void aDamagedSignatureIsRefusedWhateverTheDamage() {
+  void aDamagedSignatureIsRefusedWhateverTheDamage() {
     MessageCryptoService own = world().own();
     for (MessageCryptoService author : services(world())) {
       Bytes signature = author.sign(MESSAGE);
@@ -275,7 +275,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("verifyByChannel() accepts only valid signatures from the channel's members")
-  public void applicationOrganizationsReadTheirChannel() {
+  void applicationOrganizationsReadTheirChannel() {
     World world = world();
     MessageCryptoService own = world.own();
     for (MessageCryptoService reader : services(world)) {
@@ -317,7 +317,7 @@ public abstract class MessageCryptoServiceContract {
    */
   @Test
   @DisplayName("a revoked member cannot read a channel or sign for it")
-  public void revokedMemberIsNeitherAReaderNorASigner() {
+  void revokedMemberIsNeitherAReaderNorASigner() {
     World world = world();
     MessageCryptoService own = world.own();
     Optional<SignedData> signed = signatureOfRevokedMember();
@@ -357,7 +357,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a signer matches its own identity and organization in policies")
-  public void policiesSeeAMemberAsOneOfItsOrganization() {
+  void policiesSeeAMemberAsOneOfItsOrganization() {
     World world = world();
     ValidatedIdentity peer = world.other().self();
     Signers signer = ledger().signer(CHANNEL, peer);
@@ -403,7 +403,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void onlyAnAdministratorSignsAsAdministrator() {
+  void onlyAnAdministratorSignsAsAdministrator() {
     World world = world();
     MessageCryptoService own = world.own();
     SignedData byAdmin = provided(signatureOfAdministrator(), "signatureOfAdministrator");
@@ -421,7 +421,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void onlyAPeerHasThePeerRole() {
+  void onlyAPeerHasThePeerRole() {
     World world = world();
     MessageCryptoService own = world.own();
     SignedData byAdmin = provided(signatureOfAdministrator(), "signatureOfAdministrator");
@@ -441,7 +441,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a block is valid only for its own channel and number")
-  public void aBlockBelongsToItsChannelAndNumber() {
+  void aBlockBelongsToItsChannelAndNumber() {
     World world = world();
     MessageCryptoService own = world.own();
     assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()))
@@ -452,7 +452,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("verifiableFrom() does not exceed the block's number")
-  public void aBlockCanBeVerifiedWhenTheLedgerHasTheOnesBelow() {
+  void aBlockCanBeVerifiedWhenTheLedgerHasTheOnesBelow() {
     MessageCryptoService own = world().own();
     assertThat(own.verifiableFrom(CHANNEL, BLOCK_NUMBER, world().block()))
         .isBetween(0L, BLOCK_NUMBER);
@@ -461,7 +461,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a corrupt block is rejected")
-  public void aDamagedBlockIsRefused() {
+  void aDamagedBlockIsRefused() {
     World world = world();
     MessageCryptoService own = world.own();
     assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, Bytes.EMPTY));
@@ -472,7 +472,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a block's transactions must match its data hash")
-  public void blockWithChangedTransactionsIsRejected() {
+  void blockWithChangedTransactionsIsRejected() {
     MessageCryptoService own = world().own();
     Bytes forged = fabricBlockWithChanged(TRANSACTIONS, world().block());
     assertOnlyOriginalPasses("verifyBlock()", own, world().block(), forged);
@@ -481,7 +481,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a block needs a correct signature over its header")
-  public void blockWithAChangedSignatureOrHeaderIsRejected() {
+  void blockWithAChangedSignatureOrHeaderIsRejected() {
     for (List<Integer> part : List.of(SIGNATURES, PREVIOUS_HASH)) {
       Bytes forged = fabricBlockWithChanged(part, world().block());
       assertOnlyOriginalPasses("verifyBlock()", world().own(), world().block(), forged);
@@ -490,7 +490,7 @@ public abstract class MessageCryptoServiceContract {
 
   @Test
   @DisplayName("a block without its data needs a correct signature over its header")
-  public void headerWithAChangedSignatureOrPreviousHashIsRejected() {
+  void headerWithAChangedSignatureOrPreviousHashIsRejected() {
     Bytes header = provided(blockWithoutData(), "blockWithoutData");
     for (List<Integer> part : List.of(SIGNATURES, PREVIOUS_HASH)) {
       Bytes forged = fabricBlockWithChanged(part, header);
@@ -501,7 +501,7 @@ public abstract class MessageCryptoServiceContract {
   /** In any format, a peer may change only those bytes of a block that its hashes do not cover. */
   @Test
   @DisplayName("a changed block is rejected unless it has the same hashes")
-  public void blockWithOtherHashesIsRejected() {
+  void blockWithOtherHashesIsRejected() {
     MessageCryptoService own = world().own();
     Bytes block = world().block();
     for (Bytes damaged : Damage.throughout(block, 200)) {
@@ -539,7 +539,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void theContentOfABlockMustMatchItsHeader() {
+  void theContentOfABlockMustMatchItsHeader() {
     Bytes block = world().block();
     assertThat(ledger().verifyContent(CHANNEL, BLOCK_NUMBER, block))
         .isEqualTo(new BlockVerdict.Valid());
@@ -552,7 +552,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void aBlockContainsTheHashOfThePreviousOne() {
+  void aBlockContainsTheHashOfThePreviousOne() {
     MessageCryptoService own = world().own();
     BlockLink link = own.linkOf(world().block());
     Bytes following = provided(nextBlock(), "nextBlock");
@@ -564,7 +564,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void aMalformedBlockHasNoHashes() {
+  void aMalformedBlockHasNoHashes() {
     MessageCryptoService own = world().own();
     assertThat(own.linkOf(Bytes.EMPTY)).isEqualTo(BlockLink.UNKNOWN);
     assertThat(own.linkOf(Bytes.utf8("no block"))).isEqualTo(BlockLink.UNKNOWN);
@@ -587,7 +587,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased() {
+  void anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased() {
     World world = world();
     MessageCryptoService own = world.own();
     LedgerCrypto ledger = provided(own.ledgerCrypto(), "ledgerCrypto");
@@ -614,7 +614,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  public void verifierOfUsesOnlyTheGivenConfiguration() {
+  void verifierOfUsesOnlyTheGivenConfiguration() {
     World world = world();
     MessageCryptoService own = world.own();
     LedgerCrypto ledger = provided(own.ledgerCrypto(), "ledgerCrypto");

@@ -54,7 +54,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("data is found by transaction, namespace and collection")
-  public void dataAreFoundByTransactionNamespaceAndCollection() {
+  void dataAreFoundByTransactionNamespaceAndCollection() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload data = data("tx1", "secrets", 5, 100);
       assertThat(store.put(CHANNEL, data, LONG, WRITES)).isEqualTo(new Outcome.Kept());
@@ -68,7 +68,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("names may contain any characters")
-  public void namesMayContainAnything() {
+  void namesMayContainAnything() {
     try (TransientStore store = open(SPACE)) {
       List<String> names = List.of("a", "a\0", "a\0b", "\0", "", "ä\uD83D\uDE00", "a".repeat(300));
       for (String name : names) {
@@ -82,7 +82,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("all versions of a transaction's data are returned, newest first")
-  public void differentDataOfATransactionAreAllKeptAndTheNewestAreFoundFirst() {
+  void differentDataOfATransactionAreAllKeptAndTheNewestAreFoundFirst() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload old = data("tx1", "secrets", 5, 100);
       PrivatePayload newest = data("tx1", "secrets", -1, 102);
@@ -96,7 +96,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("identical data from several endorsers is stored once")
-  public void theSameDataFromManyEndorsersAreKeptOnce() {
+  void theSameDataFromManyEndorsersAreKeptOnce() {
     try (TransientStore store = open(SPACE)) {
       for (int height = 1; height <= 20; height++) {
         assertThat(store.put(CHANNEL, data("tx1", "secrets", height, LARGE), LONG, WRITES))
@@ -108,7 +108,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("identical data is kept for the longest of its lifetimes")
-  public void theSameDataAreKeptForTheLongestOfTheirLifetimes() {
+  void theSameDataAreKeptForTheLongestOfTheirLifetimes() {
     try (TransientStore store = open(SPACE)) {
       for (long end : new long[] {8, 20, 9}) {
         store.put(CHANNEL, data("tx1", "secrets", end, 100), new Lifetime(end, 0), WRITES);
@@ -126,7 +126,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a transaction is found by its position in a block")
-  public void transactionsAreFoundByTheirPositionInABlock() {
+  void transactionsAreFoundByTheirPositionInABlock() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
       store.put(CHANNEL, data("tx2", "secrets", 5, 100), LONG, WRITES);
@@ -143,7 +143,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a block may be reported again")
-  public void aBlockMayBeReportedAgain() {
+  void aBlockMayBeReportedAgain() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), LONG, WRITES);
       store.committed(CHANNEL, 7, List.of("tx1"));
@@ -155,7 +155,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("data is removed at the block where it expires")
-  public void dataAreRemovedWithTheBlockAtWhichTheirLifetimeEnds() {
+  void dataAreRemovedWithTheBlockAtWhichTheirLifetimeEnds() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(9, 0), WRITES);
       store.put(CHANNEL, data("tx2", "secrets", 5, 100), new Lifetime(10, 0), WRITES);
@@ -176,7 +176,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("committed data expires after its collection's blockToLive")
-  public void dataInABlockAreReadableForAsManyBlocksAsTheirCollectionPermits() {
+  void dataInABlockAreReadableForAsManyBlocksAsTheirCollectionPermits() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "brief", 5, 100), new Lifetime(1_000, 2), WRITES);
       store.put(CHANNEL, data("tx1", "endless", 5, 100), new Lifetime(1_000, 0), WRITES);
@@ -194,7 +194,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a full store rejects new data if it has no committed data to evict")
-  public void aFullStoreRefusesNewDataWhileNothingIsInABlock() {
+  void aFullStoreRefusesNewDataWhileNothingIsInABlock() {
     try (TransientStore store = open(SPACE)) {
       assertThat(putLarge(store, "tx1", "tx2", "tx3")).containsExactly(true, true, false);
       assertThat(found(store, "tx1", "tx2", "tx3")).containsExactly(true, true, false);
@@ -206,7 +206,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a full store evicts the earliest committed data first")
-  public void aFullStoreFirstRemovesWhatHasBeenInABlockForTheLongestTime() {
+  void aFullStoreFirstRemovesWhatHasBeenInABlockForTheLongestTime() {
     try (TransientStore store = open(SPACE)) {
       putLarge(store, "tx1", "tx2");
       store.committed(CHANNEL, 7, List.of("tx2"));
@@ -220,7 +220,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("nothing is evicted for data that still would not fit")
-  public void nothingIsRemovedForDataThatDoNotFitEvenSo() {
+  void nothingIsRemovedForDataThatDoNotFitEvenSo() {
     try (TransientStore store = open(SPACE)) {
       putLarge(store, "tx1", "tx2");
       store.committed(CHANNEL, 7, List.of("tx1"));
@@ -232,7 +232,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("the store does not leak capacity")
-  public void spaceIsNeverLost() {
+  void spaceIsNeverLost() {
     Random random = new Random(5);
     try (TransientStore store = open(SPACE)) {
       for (int block = 0; block < 30; block++) {
@@ -383,7 +383,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a purge removes a key from its own transaction and all earlier ones")
-  public void aPurgeRemovesAKeyFromTheDataOfItsTransactionAndOfAllBefore() {
+  void aPurgeRemovesAKeyFromTheDataOfItsTransactionAndOfAllBefore() {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "tx1", "alice=1 bob=1");
       putWrites(store, 5, "tx2", "alice=2 bob=2");
@@ -405,7 +405,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a purge affects only the specified channel, collection and keys")
-  public void nothingButTheKeysOfTheCollectionIsPurged() {
+  void nothingButTheKeysOfTheCollectionIsPurged() {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "tx1", "alice=1");
       store.put(OTHER, writes(5, "tx1", "secrets", "alice=1"), LONG, WRITES);
@@ -423,7 +423,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("after a skip, data is found only if no skipped block can have purged it")
-  public void dataThatASkippedBlockCouldHavePurgedIsNotFound() {
+  void dataThatASkippedBlockCouldHavePurgedIsNotFound() {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "before", "alice=1");
       putWrites(store, 5, "unknown", "alice=2");
@@ -445,7 +445,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("data that was stored without WriteSets is purged")
-  public void dataThatWereStoredWithoutTheirKeysArePurged() {
+  void dataThatWereStoredWithoutTheirKeysArePurged() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, writes(5, "tx1", "secrets", "alice=1 bob=1"), LONG, WRITES);
       store.put(CHANNEL, writes(5, "tx2", "secrets", "bob=2"), LONG, WRITES);
@@ -459,7 +459,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("data with thousands of keys is purged")
-  public void dataWithVeryManyKeysArePurged() {
+  void dataWithVeryManyKeysArePurged() {
     String others =
         IntStream.range(0, 2_000).mapToObj(i -> "k" + i + "=1").collect(Collectors.joining(" "));
     try (TransientStore store = open(SPACE)) {
@@ -472,7 +472,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("data that was endorsed before a purge is rejected afterward")
-  public void dataEndorsedBeforeAPurgeAreRefusedAfterIt() {
+  void dataEndorsedBeforeAPurgeAreRefusedAfterIt() {
     try (TransientStore store = open(SPACE)) {
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
 
@@ -495,7 +495,7 @@ public abstract class TransientStoreContract {
    */
   @Test
   @DisplayName("data that arrives after its block is purged and expires as usual")
-  public void dataThatComeAfterTheirBlockArePurgedAndRemovedWithTheOthers() {
+  void dataThatComeAfterTheirBlockArePurgedAndRemovedWithTheOthers() {
     try (TransientStore store = open(SPACE)) {
       store.committed(CHANNEL, 6, List.of("tx0", "tx1"));
       Lifetime brief = new Lifetime(1_000, 2);
@@ -511,7 +511,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a purge frees space without changing lifetimes")
-  public void aPurgeGivesSpaceBackAndChangesNoLifetime() {
+  void aPurgeGivesSpaceBackAndChangesNoLifetime() {
     try (TransientStore store = open(SPACE)) {
       String large = "alice=" + "1".repeat(LARGE) + " bob=1";
       putWrites(store, 5, "tx1", large);
@@ -704,7 +704,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("a closed store throws IllegalStateException")
-  public void aClosedStoreSaysSo() {
+  void aClosedStoreSaysSo() {
     TransientStore store = open(SPACE);
     store.close();
     store.close();
@@ -735,7 +735,7 @@ public abstract class TransientStoreContract {
 
   @Test
   @DisplayName("the store is thread-safe")
-  public void manyThreadsMayUseIt() {
+  void manyThreadsMayUseIt() {
     try (TransientStore store = open(1_000_000)) {
       IntStream.range(0, 200)
           .parallel()

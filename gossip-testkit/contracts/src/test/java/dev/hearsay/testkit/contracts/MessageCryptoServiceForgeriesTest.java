@@ -37,7 +37,7 @@ final class MessageCryptoServiceForgeriesTest {
     "REVOCATION, revokedMemberIsNeitherAReaderNorASigner"
   })
   void contractFindsTheOmission(Omission omitted, String test) throws ReflectiveOperationException {
-    var method = MessageCryptoServiceContract.class.getMethod(test);
+    var method = MessageCryptoServiceContract.class.getDeclaredMethod(test);
     method.invoke(new Contract(Omission.NONE, directory));
 
     assertThatThrownBy(() -> method.invoke(new Contract(omitted, directory)))

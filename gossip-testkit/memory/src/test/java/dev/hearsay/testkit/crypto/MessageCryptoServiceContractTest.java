@@ -69,7 +69,8 @@ final class MessageCryptoServiceContractTest {
     "ACCEPTS_EVERY_BLOCK, aDamagedBlockIsRefused"
   })
   void contractFindsTheBug(Bug bug, String test) throws NoSuchMethodException {
-    Method method = Contract.class.getMethod(test);
+    Method method = MessageCryptoServiceContract.class.getDeclaredMethod(test);
+    method.setAccessible(true);
 
     assertThatThrownBy(() -> method.invoke(new Contract(bug)))
         .cause()
