@@ -79,7 +79,7 @@ final class NodeMonitor implements AutoCloseable {
     this.current = current;
     this.readiness =
         new ReadinessMonitor(
-            settings.delivery().patience().connectTimeout(), settings.endpoints().mayStartFirst());
+            settings.delivery().timeouts().connectTimeout(), settings.endpoints().mayStartFirst());
   }
 
   // ---- Observing

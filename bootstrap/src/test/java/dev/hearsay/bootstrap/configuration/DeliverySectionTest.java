@@ -45,7 +45,7 @@ class DeliverySectionTest extends ConfigFixture {
 
     assertThat(delivery.leadership()).isEqualTo(Leadership.NONE);
     assertThat(delivery.election()).isEqualTo(ElectionSettings.defaults());
-    assertThat(delivery.patience()).isEqualTo(DeliverySettings.defaults());
+    assertThat(delivery.timeouts()).isEqualTo(DeliverySettings.defaults());
     assertThat(settings.ordererTransport())
         .isEqualTo(
             GrpcOrdererSettings.defaults(
@@ -101,7 +101,7 @@ class DeliverySectionTest extends ConfigFixture {
 
     assertThat(delivery.election())
         .isEqualTo(new ElectionSettings(seconds(1), seconds(2), seconds(3), seconds(4)));
-    assertThat(delivery.patience())
+    assertThat(delivery.timeouts())
         .isEqualTo(
             new DeliverySettings(seconds(1), seconds(2), seconds(3), seconds(4), seconds(5)));
     assertThat(settings.ordererTransport())

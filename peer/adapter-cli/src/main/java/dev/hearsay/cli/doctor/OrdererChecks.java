@@ -341,7 +341,7 @@ final class OrdererChecks {
           DELIVERY, orderer, DeliverRequest.from(channel.channel(), number - 1, Content.HEADERS));
       client.request(DELIVERY, 2);
       Duration timeout =
-          node.settings().delivery().patience().connectTimeout().plus(RESPONSE_TIMEOUT);
+          node.settings().delivery().timeouts().connectTimeout().plus(RESPONSE_TIMEOUT);
       return switch (answers.next(timeout)) {
         case null ->
             new Failure(

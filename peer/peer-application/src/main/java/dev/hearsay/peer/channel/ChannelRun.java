@@ -171,7 +171,7 @@ final class ChannelRun {
   private ChannelDelivery.Source source() {
     DeliveryClientSettings settings = by.delivery();
     return new ChannelDelivery.Source(
-        by.ports().crypto(), by.orderers(), settings.patience(), settings.gossipsBlocks());
+        by.ports().crypto(), by.orderers(), settings.timeouts(), settings.gossipsBlocks());
   }
 
   private OrderingService orderers() {
@@ -265,7 +265,7 @@ final class ChannelRun {
         delivery == null ? null : delivery.view(),
         delivery == null ? "" : delivery.reportedOutage(),
         hasSteppedDown,
-        by.delivery().patience().connectTimeout());
+        by.delivery().timeouts().connectTimeout());
   }
 
   private ChannelSnapshot.Role role() {

@@ -15,14 +15,14 @@ import java.util.List;
  *
  * @param leadership whether and when the node fetches blocks
  * @param election the timing settings of the leader election
- * @param patience the settings for handling orderers that send no blocks
+ * @param timeouts the settings for handling orderers that send no blocks
  * @param overrides the orderer addresses that replace those in the channel configurations
  * @param gossipsBlocks whether the node forwards the blocks to its organization
  */
 public record DeliveryClientSettings(
     Leadership leadership,
     ElectionSettings election,
-    DeliverySettings patience,
+    DeliverySettings timeouts,
     List<OrdererOverride> overrides,
     boolean gossipsBlocks) {
   /** Makes an unmodifiable copy of the overrides. */

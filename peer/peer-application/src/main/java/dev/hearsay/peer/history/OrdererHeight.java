@@ -145,7 +145,7 @@ public final class OrdererHeight {
   }
 
   private static OrdererSelector newSelector(HistoryPorts ports) {
-    return new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
+    return new OrdererSelector(ports.delivery().timeouts(), ports.loop().randomness());
   }
 
   /** Starts watching the ledger, unless this node never contacts orderers. */

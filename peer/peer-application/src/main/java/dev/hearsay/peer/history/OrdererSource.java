@@ -57,7 +57,7 @@ final class OrdererSource implements BlockSource {
     this.loop = ports.loop();
     this.orderers = orderers;
     this.size = new BatchSize(MAX_BYTES, ports);
-    this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
+    this.selector = new OrdererSelector(ports.delivery().timeouts(), ports.loop().randomness());
   }
 
   @Override
@@ -157,7 +157,7 @@ final class OrdererSource implements BlockSource {
 
     private void check() {
       Now now = ports.now();
-      Duration timeout = ports.delivery().patience().lagTimeout().multipliedBy(1L << timeouts);
+      Duration timeout = ports.delivery().timeouts().lagTimeout().multipliedBy(1L << timeouts);
       if (!progress.isArriving(now)) {
         if (now.hasPassed(timeout.plus(size.timeFor(1)), activeNanos)) {
           timeouts = Math.min(timeouts + 1, MAX_DOUBLINGS);

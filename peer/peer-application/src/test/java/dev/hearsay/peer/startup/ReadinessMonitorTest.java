@@ -82,7 +82,7 @@ class ReadinessMonitorTest extends ChannelFixture {
     orderer.isUnreachable = true;
     claim("peer", 1);
     ChannelLifecycle channel = join(CHAIN, 0);
-    Duration term = DeliveryClientSettings.defaults(leadership).patience().giveUpAfter();
+    Duration term = DeliveryClientSettings.defaults(leadership).timeouts().giveUpAfter();
 
     for (long second = 0; second < term.toSeconds() + TIMEOUT; second++) {
       after(1, channel);
