@@ -162,20 +162,10 @@ public final class ChannelFile implements JoinBlock {
   }
 
   /**
-   * Reads a join block file, regardless of which channel it belongs to. If the block's network does
-   * not use SHA-256, the data hash is not checked, and the block has no {@link #hash}.
+   * Reads a join block file of a network that uses SHA-256 or one of the given hash functions.
    *
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
    *     block
-   */
-  public static ChannelFile read(Path file) {
-    return read(file, HashFunctions.NONE);
-  }
-
-  /**
-   * Reads a join block file of a network that uses SHA-256 or one of the given hash functions.
-   *
-   * @throws SetupException in the same cases as {@link #read(Path)}
    */
   @InternalApi
   public static ChannelFile read(Path file, HashFunctions functions) {
@@ -183,10 +173,10 @@ public final class ChannelFile implements JoinBlock {
   }
 
   /**
-   * Reads a join block into memory. Unlike {@link #read(Path)}, this method reads the file only
-   * once, so the file can be a pipe.
+   * Reads a join block into memory. Unlike {@link #read(Path, HashFunctions)}, this method reads
+   * the file only once, so the file can be a pipe.
    *
-   * @throws SetupException in the same cases as {@link #read(Path)}
+   * @throws SetupException in the same cases as {@link #read(Path, HashFunctions)}
    */
   @InternalApi
   public static JoinBlock load(Path file, HashFunctions functions) {

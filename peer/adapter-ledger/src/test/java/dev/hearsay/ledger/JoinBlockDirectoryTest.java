@@ -9,6 +9,7 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.peer.participation.JoinBlockSource.Contents;
+import dev.hearsay.wire.HashFunctions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class JoinBlockDirectoryTest {
     first = channels.get(0).block().toArray();
     second = channels.get(1).block().toArray();
     directory = Files.createDirectory(temporary.resolve("channels"));
-    source = new JoinBlockDirectory(directory, ChannelFile::read);
+    source = new JoinBlockDirectory(directory, file -> ChannelFile.read(file, HashFunctions.NONE));
   }
 
   private List<String> channels() {
@@ -168,7 +169,7 @@ class JoinBlockDirectoryTest {
     Path file = Files.write(directory.resolve("a"), first);
     JoinBlock found = source.scan().blocks().getFirst();
     assertThat(found.block().toArray()).isEqualTo(first);
-    assertThat(found.version()).isEqualTo(ChannelFile.read(file).version());
+    assertThat(found.version()).isEqualTo(ChannelFile.read(file, HashFunctions.NONE).version());
 
     Files.write(file, second);
 
@@ -199,7 +200,10 @@ class JoinBlockDirectoryTest {
     Path link = Files.createSymbolicLink(temporary.resolve("data"), temporary.resolve("volume"));
 
     assertThat(
-            new JoinBlockDirectory(link.resolve("channels"), ChannelFile::read).scan().problems())
+            new JoinBlockDirectory(
+                    link.resolve("channels"), file -> ChannelFile.read(file, HashFunctions.NONE))
+                .scan()
+                .problems())
         .singleElement()
         .asString()
         .contains("mount");

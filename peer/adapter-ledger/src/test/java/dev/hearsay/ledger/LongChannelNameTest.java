@@ -10,6 +10,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +115,6 @@ class LongChannelNameTest {
 
     var ignored = ChannelFile.create(file, network.newChannel(name, network.firstOrgInChannel()));
 
-    assertThat(ChannelFile.read(file).channel()).hasToString(name);
+    assertThat(ChannelFile.read(file, HashFunctions.NONE).channel()).hasToString(name);
   }
 }

@@ -10,6 +10,7 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.peer.participation.ParticipationStore.LastCommand;
+import dev.hearsay.wire.HashFunctions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class ParticipationFilesTest {
 
   /** Returns a new instance, as after a restart. */
   private ParticipationFiles store() {
-    return new ParticipationFiles(directory, ChannelFile::read);
+    return new ParticipationFiles(directory, file -> ChannelFile.read(file, HashFunctions.NONE));
   }
 
   @Test

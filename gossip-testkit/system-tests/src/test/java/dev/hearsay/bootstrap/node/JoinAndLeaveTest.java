@@ -22,6 +22,7 @@ import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.common.ConfigGroup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +93,8 @@ class JoinAndLeaveTest extends NodeFixture {
             .configuring(NewConfigurations.after(last.block(), change, folder.administrators()))
             .serialized();
     return ChannelFile.read(
-        Files.write(temporary.resolve("config" + last.number()), block.toArray()));
+        Files.write(temporary.resolve("config" + last.number()), block.toArray()),
+        HashFunctions.NONE);
   }
 
   static ConfigGroup.Builder withoutFirstOrg(ConfigGroup.Builder root) {

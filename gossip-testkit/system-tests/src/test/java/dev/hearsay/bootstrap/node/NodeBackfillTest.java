@@ -14,6 +14,7 @@ import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.HashFunctions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,9 @@ class NodeBackfillTest extends NodeFixture {
               .serialized();
       log.appendLater(JOIN_BLOCK, update);
       log.force();
-      latest = ChannelFile.read(Files.write(temporary.resolve("latest.block"), update.toArray()));
+      latest =
+          ChannelFile.read(
+              Files.write(temporary.resolve("latest.block"), update.toArray()), HashFunctions.NONE);
     }
     sourceConfiguration = folder.write("source.yaml");
     configureFollower().with("metrics.address", "127.0.0.1:" + metricsPort);

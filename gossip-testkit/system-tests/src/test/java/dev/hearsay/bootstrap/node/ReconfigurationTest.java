@@ -23,6 +23,7 @@ import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.admin.LedgerInfo;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
@@ -96,7 +97,8 @@ class ReconfigurationTest extends NodeFixture {
   /** Writes a block to a file, from which a node can join. */
   private ChannelFile joinBlock(MadeBlock block) throws IOException {
     return ChannelFile.read(
-        Files.write(temporary.resolve("config.block"), block.serialized().toArray()));
+        Files.write(temporary.resolve("config.block"), block.serialized().toArray()),
+        HashFunctions.NONE);
   }
 
   /** Publishes the first block, which is also in the block log of the follower. */

@@ -32,6 +32,7 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +124,7 @@ final class ClosableNode implements AutoCloseable {
    */
   ClosableNode(SampleChannel network, boolean isEmbedded, Duration readerTimeout) {
     this.orderer = network.orderer();
-    this.config = ChannelFile.read(network.genesis()).config();
+    this.config = ChannelFile.read(network.genesis(), HashFunctions.NONE).config();
     this.peer = closer.register(startPeer(network));
     BcCrypto crypto =
         BcCrypto.open(

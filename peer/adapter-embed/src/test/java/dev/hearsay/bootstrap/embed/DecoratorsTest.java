@@ -26,6 +26,7 @@ import dev.hearsay.ledger.BlockLogFile;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.mvstore.MvTransientStore;
 import dev.hearsay.wire.FabricWriteSets;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -81,7 +82,7 @@ class DecoratorsTest {
     LedgerStore store =
         new BlockLogFile(
             directory.resolve("blocks"), "log", network.keys().crypto(), new FabricBlockFormat());
-    return (BackfillableLedger) store.open(ChannelFile.read(network.genesis()));
+    return (BackfillableLedger) store.open(ChannelFile.read(network.genesis(), HashFunctions.NONE));
   }
 
   private static NodeBuilder nodeWith(Ledger ledger) {
@@ -136,7 +137,7 @@ class DecoratorsTest {
 
   @Test
   void decoratedLedgerThatDiscardsBlocksStillDeliversThem() throws InterruptedException {
-    Ledger none = LedgerStore.none().open(ChannelFile.read(network.genesis()));
+    Ledger none = LedgerStore.none().open(ChannelFile.read(network.genesis(), HashFunctions.NONE));
     BlockingQueue<Long> delivered = new LinkedBlockingQueue<>();
     BlockMaker orderer = network.orderer();
     try (EmbeddedNode node =

@@ -33,6 +33,7 @@ import dev.hearsay.peer.startup.FullNode;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;
+import dev.hearsay.wire.HashFunctions;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -282,7 +283,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
 
   private void joinFailsAndCanBeRepeated() {
     GossipService node = closer.register(faulty(crypto(1)).start()).service();
-    ChannelConfig config = ChannelFile.read(network.genesis()).config();
+    ChannelConfig config = ChannelFile.read(network.genesis(), HashFunctions.NONE).config();
     isDown = true;
     assertThat(node.joinChan(config))
         .failsWithin(TIMEOUT)

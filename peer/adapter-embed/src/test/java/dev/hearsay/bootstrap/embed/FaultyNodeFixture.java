@@ -44,6 +44,7 @@ import dev.hearsay.peer.startup.StartupPlan;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.MemoryOrderers;
+import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.ProtobufCodec;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
@@ -161,7 +162,8 @@ abstract class FaultyNodeFixture {
             /* gossipsBlocks= */ false);
     NodeRuntime runtime = closer.register(new NodeRuntime());
     ChannelManager channels =
-        closer.register(new ChannelManager(List.of(ChannelFile.read(network.genesis()))));
+        closer.register(
+            new ChannelManager(List.of(ChannelFile.read(network.genesis(), HashFunctions.NONE))));
     return closer.register(
         new NodeStartup(
                 new StartupPlan(List.of(), channels, delivery),

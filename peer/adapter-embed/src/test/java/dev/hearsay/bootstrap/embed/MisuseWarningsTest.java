@@ -23,6 +23,7 @@ import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.wire.HashFunctions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -169,7 +170,9 @@ final class MisuseWarningsTest {
         .endpoint(endpoint)
         .transport(links.join(name, Endpoint.parse(endpoint)), TlsTrust.NONE);
     GossipService node = closer.register(builder.start()).service();
-    node.joinChan(ChannelFile.read(network.genesis()).config()).toCompletableFuture().join();
+    node.joinChan(ChannelFile.read(network.genesis(), HashFunctions.NONE).config())
+        .toCompletableFuture()
+        .join();
     return node;
   }
 

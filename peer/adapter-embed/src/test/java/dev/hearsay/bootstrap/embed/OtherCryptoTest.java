@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SealCrypto;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.HashFunctions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -45,7 +46,7 @@ class OtherCryptoTest {
   @BeforeEach
   void openOrderer() {
     orderer = network.orderer();
-    genesis = ChannelFile.read(network.genesis());
+    genesis = ChannelFile.read(network.genesis(), HashFunctions.NONE);
   }
 
   private static SealCrypto crypto(int peer, String hashFunction) {

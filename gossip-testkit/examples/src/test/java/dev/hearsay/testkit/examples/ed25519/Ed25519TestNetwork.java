@@ -23,6 +23,7 @@ import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings.TrustedFolder;
 import dev.hearsay.testkit.examples.pem.PemReader;
+import dev.hearsay.wire.HashFunctions;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -180,7 +181,9 @@ final class Ed25519TestNetwork {
 
   /** The genesis block of a channel whose only member is the first organization. */
   Bytes genesis(ChannelId channel) {
-    return ChannelFile.read(network.genesis(channel.toString(), organization(ORG1))).block();
+    return ChannelFile.read(
+            network.genesis(channel.toString(), organization(ORG1)), HashFunctions.NONE)
+        .block();
   }
 
   /** A block of the channel's chain, which is always the same. */
