@@ -34,7 +34,7 @@ import org.testcontainers.utility.MountableFile;
 /** Nodes with expired, renewed and forged certificates. */
 @WithEngine
 @Timeout(900)
-@Tag("nightly")
+@Tag("slow")
 final class IdentityIT {
   private static final String NAME = "peer1.org1";
   private static final String MSP = "/etc/hearsay/msp";
@@ -63,6 +63,7 @@ final class IdentityIT {
   }
 
   @Test
+  @Tag("nightly")
   void expiredNodeIsForgottenAndReturnsWithANewCertificate() {
     HearsayContainer node = network.node(NAME);
     network.awaitMembership();
