@@ -7,6 +7,7 @@ import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.mvstore.MvTransientStore;
+import dev.hearsay.wire.FabricWriteSets;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -55,7 +56,7 @@ public final class HostApplication {
     PrivatePayload payload =
         new PrivatePayload("same", "same", "same", Bytes.utf8("secret"), 5, Bytes.EMPTY);
     try (TransientStore store = MvTransientStore.open(file, 1 << 20)) {
-      store.put(channel, payload, new Lifetime(1_000, 0));
+      store.put(channel, payload, new Lifetime(1_000, 0), new FabricWriteSets());
     }
     try (TransientStore store = MvTransientStore.open(file, 1 << 20)) {
       require(
