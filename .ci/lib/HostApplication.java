@@ -86,7 +86,8 @@ public final class HostApplication {
       if (file.endsWith(".jar")) {
         try (ZipFile jar = new ZipFile(file)) {
           for (ZipEntry entry : jar.stream().toList()) {
-            if (entry.getName().matches("dev/hearsay/.*\\.class")) {
+            // Only Spring loads the classes in grpc/spring, and this application has no Spring.
+            if (entry.getName().matches("dev/hearsay/(?!grpc/spring/).*\\.class")) {
               byte[] content = jar.getInputStream(entry).readAllBytes();
               for (PoolEntry reference : ClassFile.of().parse(content).constantPool()) {
                 if (checked.add(reference.toString()) && !exists(reference)) {
