@@ -62,6 +62,8 @@ final class ChannelRun {
   /** Whether this node's last leadership has ended because no orderer was reachable. */
   private boolean hasSteppedDown;
 
+  private long leadingSinceNanos;
+
   private @Nullable CatchUp catchUp;
   private @Nullable OrdererHeight ordererHeight;
 
@@ -181,6 +183,7 @@ final class ChannelRun {
   private void lead(boolean isStatic, Set<PkiId> failed, Runnable gaveUp) {
     ChannelDelivery started = new ChannelDelivery(source(), follower, gossip, this::orderers);
     delivery = started;
+    leadingSinceNanos = follower.scope().now().elapsedNanos();
     started.start(
         isStatic,
         failed,
@@ -265,6 +268,7 @@ final class ChannelRun {
         delivery == null ? null : delivery.view(),
         delivery == null ? "" : delivery.reportedOutage(),
         hasSteppedDown,
+        leadingSinceNanos,
         by.delivery().timeouts().connectTimeout());
   }
 

@@ -49,6 +49,7 @@ public record ChannelSnapshot(
    * @param delivery the delivery from orderers, or null if the node is not the leader
    * @param outage the delivery's problem in words that any client may read, or an empty string
    * @param hasSteppedDown whether the last leadership ended because no orderer was reachable
+   * @param leadingSinceNanos when the delivery started, on the monotonic clock
    * @param connectTimeout the time after which a delivery fails unless its orderer has responded
    */
   public record Run(
@@ -59,10 +60,11 @@ public record ChannelSnapshot(
       @Nullable DeliveryView delivery,
       String outage,
       boolean hasSteppedDown,
+      long leadingSinceNanos,
       Duration connectTimeout) {
 
     /** The state before the first node attaches. */
-    static final Run NONE = new Run(Role.DETACHED, true, "", "", null, "", false, Duration.ZERO);
+    static final Run NONE = new Run(Role.DETACHED, true, "", "", null, "", false, 0, Duration.ZERO);
   }
 
   /** A node's part in fetching blocks from orderers. */
@@ -133,11 +135,9 @@ public record ChannelSnapshot(
    * connect timeout shows that it is back.
    */
   public boolean hasGivenUp(Now now) {
-    Duration proof = run.connectTimeout.plusSeconds(1);
+    boolean hasOutlasted = now.hasPassed(run.connectTimeout.plusSeconds(1), run.leadingSinceNanos);
     return run.hasSteppedDown
-        && delivery()
-            .filter(view -> view.blocks() > 0 || now.wall().isAfter(view.lastBlock().plus(proof)))
-            .isEmpty();
+        && delivery().filter(view -> view.blocks() > 0 || hasOutlasted).isEmpty();
   }
 
   /**

@@ -30,6 +30,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests when a channel counts as stalled, and when it stops being stalled. */
@@ -294,6 +295,25 @@ class StallDetectorTest extends ChannelFixture {
 
     assertThat(after(100, channel)).isEmpty();
     assertThat(after(600, channel)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-60, 60})
+  void wallClockDoesNotDecideWhetherTheOrdererIsBack(long jumpSeconds) {
+    leadership = Leadership.ELECTED;
+    giveUpAfter(Duration.ofSeconds(5));
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(2 * GRACE, channel);
+    orderer.isUnreachable = false;
+    for (int second = 0; second < 100 && channel.snapshot().delivery().isEmpty(); second++) {
+      after(1, channel);
+    }
+
+    loop.jumpWall(Duration.ofSeconds(jumpSeconds));
+
+    assertThat(after(1, channel)).containsExactly(Cause.NO_ORDERER);
+    assertThat(after(delivery.connectTimeout().toSeconds() + 1, channel)).isEmpty();
   }
 
   @Test

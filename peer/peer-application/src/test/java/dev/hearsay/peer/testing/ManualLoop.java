@@ -19,6 +19,7 @@ public final class ManualLoop implements EventLoop {
   private final Randomness randomness = new SeededRandomness(1);
   private long nanos;
   private long beganNanos;
+  private Instant wallOrigin = Instant.EPOCH;
 
   /** Runs the actions that become due within the given time. Fails if the loop never goes idle. */
   public void advance(long seconds) {
@@ -39,6 +40,11 @@ public final class ManualLoop implements EventLoop {
     nanos += duration.toNanos();
   }
 
+  /** Moves the wall clock alone. */
+  public void jumpWall(Duration duration) {
+    wallOrigin = wallOrigin.plus(duration);
+  }
+
   @Override
   public Duration blockedFor() {
     return Duration.ofNanos(nanos - beganNanos);
@@ -46,7 +52,7 @@ public final class ManualLoop implements EventLoop {
 
   @Override
   public Now now() {
-    return new Now(nanos, Instant.EPOCH.plusNanos(nanos));
+    return new Now(nanos, wallOrigin.plusNanos(nanos));
   }
 
   @Override
