@@ -20,8 +20,8 @@ public interface ChannelLog extends AutoCloseable {
 
   /**
    * Verifies a block, stores it durably, and then pushes it to the local organization. The consumer
-   * gets the block too. Returns when the network is ready for the next block, which does not mean
-   * that a peer has this one.
+   * gets the block too. The method first waits until the network has room after the previous block,
+   * and returns once this block is durable, which does not mean that a peer has it.
    *
    * <p>If the store fails, its exception is thrown, and the log keeps trying to store the block. Do
    * not publish another block with that number. The same block may be published again.
@@ -30,7 +30,8 @@ public interface ChannelLog extends AutoCloseable {
    *     a {@link GapPolicy} names
    * @throws IllegalArgumentException if peers would reject the block, or its number
    * @throws ForkedBlockException if the block does not continue the store's chain, or the store has
-   *     another block with this number
+   *     another block with this number. It also reports that another writer's block arrived while
+   *     the previous block was being stored, unless {@link #awaitCopies} has done so
    * @throws IllegalStateException if an earlier block is missing, or the log is closed
    */
   void publish(long number, Bytes block);
@@ -40,6 +41,8 @@ public interface ChannelLog extends AutoCloseable {
    * heights are compared, so a channel must have one writer at a time.
    *
    * @throws TimeoutException if too few peers reported that height in time
+   * @throws ForkedBlockException if another writer's block arrived while the last published block
+   *     was being stored
    * @throws IllegalStateException if the log is closed
    */
   void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;

@@ -41,6 +41,10 @@ final class RunningLog implements ChannelLog {
   private final Retry storing = new Retry(Cause.STORE);
   private final Retry consuming = new Retry(Cause.CONSUMER);
   private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+  /** Completes when the node has accepted the last published block, and has room for another. */
+  private volatile CompletableFuture<Void> lastPush = CompletableFuture.completedFuture(null);
+
   private volatile boolean isStopping;
   private volatile boolean shouldLeave;
 
@@ -202,15 +206,24 @@ final class RunningLog implements ChannelLog {
           "block %s of channel '%s' is not published: %s"
               .formatted(Long.toUnsignedString(number), channel, detail));
     }
-    CompletionStage<Void> pushed;
+    awaitLastPush(); // Not earlier, so that the node pushes a block while the next one is verified.
     try {
-      pushed = writer.publish(number, block);
+      lastPush = writer.publish(number, block).toCompletableFuture();
     } catch (RuntimeException | Error failure) {
       wake(); // The log's thread retries a failed write.
       throw failure;
     }
     consumeIfDue();
-    Await.uninterruptibly(pushed);
+  }
+
+  /** Waits for room in the network. If the node has refused the last block, throws that once. */
+  private void awaitLastPush() {
+    try {
+      Await.uninterruptibly(lastPush);
+    } catch (RuntimeException refused) {
+      lastPush = CompletableFuture.completedFuture(null);
+      throw refused;
+    }
   }
 
   @Override
@@ -222,6 +235,9 @@ final class RunningLog implements ChannelLog {
     } catch (UnknownChannelException left) {
       requireOpen();
       throw left;
+    }
+    if (lastPush.isCompletedExceptionally()) {
+      awaitLastPush(); // The peers may have reached the height with another writer's block.
     }
   }
 

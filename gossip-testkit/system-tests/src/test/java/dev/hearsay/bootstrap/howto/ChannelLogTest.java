@@ -330,6 +330,53 @@ class ChannelLogTest {
     assertReceives(chain);
   }
 
+  @Test
+  void blockThatIsPublishedJustBeforeTheNodeClosesIsPushed() {
+    List<Bytes> chain = chain(20, "entry");
+    GossipService reader = nodes.start("reader", ORG);
+    follow(reader, received::add);
+
+    try (GossipService node = nodes.start("a", ORG)) {
+      ChannelLog publisher = follow(node, block -> {});
+      connectToA(reader);
+      await().atMost(TIMEOUT).until(() -> !node.peersOfChannel(CHANNEL).isEmpty());
+      for (int number = 1; number <= chain.size(); number++) {
+        publisher.publish(number, chain.get(number - 1));
+      }
+    }
+
+    assertReceives(chain);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void writerLearnsOnceThatAnotherWriterHasOvertakenIt(boolean awaitsCopies) {
+    List<Bytes> chain = chain(2, "entry");
+    ChannelLog rival = follow(nodes.start("a", ORG), block -> {});
+    GossipService writer = nodes.start("writer", ORG);
+    UnreliableStore store = new UnreliableStore(new InMemoryChannelStore());
+    ChannelLog log = follow(writer, store);
+    connectToA(writer);
+    store.duringNextForce(() -> {
+      rival.publish(1, chain(1, "rival").getFirst());
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> writer.view().channel(CHANNEL).orElseThrow().provenHeight() == 2);
+    });
+    log.publish(1, chain.getFirst());
+
+    assertThatThrownBy(
+            awaitsCopies
+                ? () -> log.awaitCopies(1, TIMEOUT)
+                : () -> log.publish(2, chain.getLast()))
+        .isInstanceOf(ForkedBlockException.class)
+        .hasMessageContaining("another publisher may be active");
+
+    assertThat(log.height()).isEqualTo(2);
+    log.publish(2, chain.getLast());
+    assertThat(log.height()).isEqualTo(3);
+  }
+
   private void publishAtA(List<Bytes> chain) {
     ChannelLog publisher = follow(nodes.start("a", ORG), block -> {});
     for (int number = 1; number <= chain.size(); number++) {

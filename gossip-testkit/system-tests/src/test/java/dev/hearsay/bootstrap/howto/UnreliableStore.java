@@ -17,6 +17,7 @@ final class UnreliableStore implements ChannelStore {
   private final NavigableMap<Long, Bytes> appended = new TreeMap<>();
   private long position;
   private boolean isFailing;
+  private Runnable duringForce = () -> {};
 
   UnreliableStore(ChannelStore durable) {
     this.durable = durable;
@@ -25,6 +26,10 @@ final class UnreliableStore implements ChannelStore {
 
   synchronized void setFailing(boolean fails) {
     isFailing = fails;
+  }
+
+  synchronized void duringNextForce(Runnable action) {
+    duringForce = action;
   }
 
   @Override
@@ -55,6 +60,8 @@ final class UnreliableStore implements ChannelStore {
 
   @Override
   public synchronized void force() {
+    duringForce.run();
+    duringForce = () -> {};
     if (isFailing) {
       appended.clear();
       position = durable.position();
