@@ -19,9 +19,13 @@ import java.util.concurrent.TimeoutException;
 public interface ChannelLog extends AutoCloseable {
 
   /**
-   * Verifies a block, stores it durably, and then pushes it to the local organization. The consumer
-   * gets the block too. The method first waits until the network has room after the previous block,
-   * and returns once this block is durable, which does not mean that a peer has it.
+   * Verifies a block, waits until the network has room for it, stores it durably, and then pushes it
+   * to the local organization. The consumer gets the block too. Peers may not have the block
+   * when this method returns, so call {@link #awaitCopies} before you close the log.
+   *
+   * <p>The node may refuse to push a stored block, for example because another writer's block has
+   * arrived in the meantime. The next call of this method then throws the reason, and stores
+   * nothing.
    *
    * <p>If the store fails, its exception is thrown, and the log keeps trying to store the block. Do
    * not publish another block with that number. The same block may be published again.
@@ -30,8 +34,7 @@ public interface ChannelLog extends AutoCloseable {
    *     a {@link GapPolicy} names
    * @throws IllegalArgumentException if peers would reject the block, or its number
    * @throws ForkedBlockException if the block does not continue the store's chain, or the store has
-   *     another block with this number. It also reports that another writer's block arrived while
-   *     the previous block was being stored, unless {@link #awaitCopies} has done so
+   *     another block with this number
    * @throws IllegalStateException if an earlier block is missing, or the log is closed
    */
   void publish(long number, Bytes block);
@@ -41,8 +44,7 @@ public interface ChannelLog extends AutoCloseable {
    * heights are compared, so a channel must have one writer at a time.
    *
    * @throws TimeoutException if too few peers reported that height in time
-   * @throws ForkedBlockException if another writer's block arrived while the last published block
-   *     was being stored
+   * @throws ForkedBlockException if the node has refused to push the last published block, because another writer's block arrived first
    * @throws IllegalStateException if the log is closed
    */
   void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;

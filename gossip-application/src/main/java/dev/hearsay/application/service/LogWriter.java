@@ -8,6 +8,7 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
@@ -20,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -111,9 +113,10 @@ final class LogWriter {
   /**
    * Stores a verified block of the application, and then pushes it.
    *
-   * @return the stage of {@link GossipService#gossipBlock}
+   * @return the stage of {@link CommitService#gossipBlock}, which also completes {@code accepted}
    */
-  synchronized CompletionStage<Void> publish(long number, Bytes block) {
+  synchronized CompletionStage<Void> publish(
+      long number, Bytes block, CompletableFuture<Reply> accepted) {
     if (isClosed) {
       throw new IllegalStateException("the log of channel '%s' is closed".formatted(channel));
     }
@@ -129,7 +132,7 @@ final class LogWriter {
     } else if (!read(number).filter(stored -> isSame(stored, block)).isPresent()) {
       throw new ForkedBlockException(channel, number, "the store does not have this block");
     }
-    CompletionStage<Void> pushed = node.gossipBlock(channel, number, block);
+    CompletionStage<Void> pushed = node.gossipBlock(channel, number, block, accepted);
     reportHeight();
     return pushed;
   }

@@ -41,10 +41,7 @@ final class RunningLog implements ChannelLog {
   private final Retry storing = new Retry(Cause.STORE);
   private final Retry consuming = new Retry(Cause.CONSUMER);
   private final CompletableFuture<Void> released = new CompletableFuture<>();
-
-  /** Completes when the node has accepted the last published block, and has room for another. */
-  private volatile CompletableFuture<Void> lastPush = CompletableFuture.completedFuture(null);
-
+  private final LastPush lastPush = new LastPush();
   private volatile boolean isStopping;
   private volatile boolean shouldLeave;
 
@@ -206,9 +203,8 @@ final class RunningLog implements ChannelLog {
           "block %s of channel '%s' is not published: %s"
               .formatted(Long.toUnsignedString(number), channel, detail));
     }
-    awaitLastPush(); // Not earlier, so that the node pushes a block while the next one is verified.
     try {
-      lastPush = writer.publish(number, block).toCompletableFuture();
+      lastPush.followWith(accepted -> writer.publish(number, block, accepted));
     } catch (RuntimeException | Error failure) {
       wake(); // The log's thread retries a failed write.
       throw failure;
@@ -216,28 +212,18 @@ final class RunningLog implements ChannelLog {
     consumeIfDue();
   }
 
-  /** Waits for room in the network. If the node has refused the last block, throws that once. */
-  private void awaitLastPush() {
-    try {
-      Await.uninterruptibly(lastPush);
-    } catch (RuntimeException refused) {
-      lastPush = CompletableFuture.completedFuture(null);
-      throw refused;
-    }
-  }
-
   @Override
   public void awaitCopies(int peers, Duration timeout)
       throws InterruptedException, TimeoutException {
     requireOpen();
+    Deadline start = Deadline.after(Duration.ZERO);
     try {
-      Await.peersWithBlock(node, channel, height() - 1, peers, timeout);
+      lastPush.awaitVerdict(timeout); // Peers may have this height with another writer's block.
+      Duration remaining = timeout.plusNanos(start.remainingNanos());
+      Await.peersWithBlock(node, channel, height() - 1, peers, remaining);
     } catch (UnknownChannelException left) {
       requireOpen();
       throw left;
-    }
-    if (lastPush.isCompletedExceptionally()) {
-      awaitLastPush(); // The peers may have reached the height with another writer's block.
     }
   }
 

@@ -348,9 +348,10 @@ class ChannelLogTest {
     assertReceives(chain);
   }
 
+  /** Without a peer to wait for, only the node's refusal can make {@code awaitCopies} fail. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void writerLearnsOnceThatAnotherWriterHasOvertakenIt(boolean awaitsCopies) {
+  @ValueSource(ints = {0, 1, 2})
+  void writerLearnsThatAnotherWriterHasOvertakenIt(int copies) {
     List<Bytes> chain = chain(2, "entry");
     ChannelLog rival = follow(nodes.start("a", ORG), block -> {});
     GossipService writer = nodes.start("writer", ORG);
@@ -363,15 +364,14 @@ class ChannelLogTest {
           .atMost(TIMEOUT)
           .until(() -> writer.view().channel(CHANNEL).orElseThrow().provenHeight() == 2);
     });
+
     log.publish(1, chain.getFirst());
 
-    assertThatThrownBy(
-            awaitsCopies
-                ? () -> log.awaitCopies(1, TIMEOUT)
-                : () -> log.publish(2, chain.getLast()))
+    assertThatThrownBy(() -> log.awaitCopies(copies, TIMEOUT))
+        .isInstanceOf(ForkedBlockException.class);
+    assertThatThrownBy(() -> log.publish(2, chain.getLast()))
         .isInstanceOf(ForkedBlockException.class)
         .hasMessageContaining("another publisher may be active");
-
     assertThat(log.height()).isEqualTo(2);
     log.publish(2, chain.getLast());
     assertThat(log.height()).isEqualTo(3);
