@@ -144,7 +144,7 @@ public final class Plugins {
     return List.copyOf(all.values());
   }
 
-  private ClassLoader loader() {
+  private synchronized ClassLoader loader() {
     URLClassLoader known = loader;
     if (known == null) {
       known = new URLClassLoader("plugins", path.urls(), Plugins.class.getClassLoader());
