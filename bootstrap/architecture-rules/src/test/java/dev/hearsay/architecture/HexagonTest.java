@@ -60,7 +60,7 @@ final class HexagonTest {
 
   private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..", "recording..");
 
-  /** The code that adapters share: proto, pki and net. */
+  /** The code that adapters share: the wire format, certificates and networking. */
   private static final DescribedPredicate<JavaClass> LIBRARIES = in("wire..", "pki..", "net..");
 
   /** The peer's types that users import, and that therefore keep their packages. */
@@ -148,7 +148,7 @@ final class HexagonTest {
           .that()
           .resideInAPackage(BOOTSTRAP)
           .should()
-          // Exceptions: commands ask for wired nodes (ADR 56), and bootstrap owns the log library.
+          // Exceptions: bootstrap implements the CLI's node factories (ADR 56) and LogLevels.
           .implement(DRIVING.and(not(in("cli.."))).and(not(named("http.*[.]LogLevels"))))
           .because("the hexagon declares and implements its driving ports");
 
@@ -339,7 +339,7 @@ final class HexagonTest {
               resideInAPackage(TEST_KIT).and(not(in("testkit.memory..", "testkit.examples.."))));
 
   @ArchTest
-  static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
+  static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_BASIC_LIBRARIES =
       classes()
           .that(in("wire.der..", "pki..", "net", "socket..", "testkit.examples.."))
           .should()

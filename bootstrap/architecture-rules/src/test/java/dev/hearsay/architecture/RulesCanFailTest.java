@@ -75,7 +75,7 @@ class RulesCanFailTest {
             "DependsOnTheProgram",
             "SomeContract"),
         row(
-            HexagonTest.SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK,
+            HexagonTest.SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_BASIC_LIBRARIES,
             "org.slf4j.Logger",
             "fixture.hearsay.grpc.GrpcAdapter"),
         row(

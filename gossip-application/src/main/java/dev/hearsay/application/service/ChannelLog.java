@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 public interface ChannelLog extends AutoCloseable {
 
   /**
-   * Verifies a block, waits until the network has room for it, stores it durably, and then pushes it
-   * to the local organization. The consumer gets the block too. Peers may not have the block
+   * Verifies a block, waits until the network has room for it, stores it durably, and then pushes
+   * it to the local organization. The consumer gets the block too. Peers may not have the block
    * when this method returns, so call {@link #awaitCopies} before you close the log.
    *
    * <p>The node may refuse to push a stored block, for example because another writer's block has
@@ -44,7 +44,8 @@ public interface ChannelLog extends AutoCloseable {
    * heights are compared, so a channel must have one writer at a time.
    *
    * @throws TimeoutException if too few peers reported that height in time
-   * @throws ForkedBlockException if the node has refused to push the last published block, because another writer's block arrived first
+   * @throws ForkedBlockException if the node has refused to push the last published block, because
+   *     another writer's block arrived first
    * @throws IllegalStateException if the log is closed
    */
   void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;

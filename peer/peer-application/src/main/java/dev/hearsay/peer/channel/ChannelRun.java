@@ -278,7 +278,7 @@ final class ChannelRun {
     }
     return candidate != null && !candidate.isDefeated()
         ? ChannelSnapshot.Role.CANDIDATE
-        : ChannelSnapshot.Role.FETCHER;
+        : ChannelSnapshot.Role.STATIC_LEADER_OR_FOLLOWER;
   }
 
   // ---- Accessors

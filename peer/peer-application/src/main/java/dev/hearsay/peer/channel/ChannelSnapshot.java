@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasOrderers whether the configuration lists an orderer
  * @param storageProblem why blocks are not stored although they should be, or an empty string
  * @param cause the failure that has stopped or suspended the channel, or null
- * @param run the state of the latest node's work, which remains after that work has ended
+ * @param run the state of the most recently attached node, because a channel outlives a node that
+ *     is replaced
  */
 @InternalApi
 public record ChannelSnapshot(
@@ -73,10 +74,13 @@ public record ChannelSnapshot(
     DETACHED,
     /** The node never fetches blocks. */
     RECEIVER,
-    /** The node takes part in an election that no other peer has won. */
+    /**
+     * The node takes part in an election that no other peer has won. The elected leader also has
+     * this role.
+     */
     CANDIDATE,
     /** The node is a static leader, or follows the winner of the election. */
-    FETCHER
+    STATIC_LEADER_OR_FOLLOWER
   }
 
   /** Returns the channel's name. */
@@ -106,7 +110,7 @@ public record ChannelSnapshot(
 
   /** Returns whether this node is a static leader, or takes part in elections. */
   public boolean isSetToFetch() {
-    return run.role == Role.CANDIDATE || run.role == Role.FETCHER;
+    return run.role == Role.CANDIDATE || run.role == Role.STATIC_LEADER_OR_FOLLOWER;
   }
 
   /** Returns whether this node takes part in a leader election that no other peer has won. */

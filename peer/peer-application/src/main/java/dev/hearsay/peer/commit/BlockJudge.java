@@ -131,7 +131,7 @@ final class BlockJudge implements CommitTarget {
     }
     if (configurations.catchUp(number)) {
       tip.adoptActiveConfiguration();
-      markStale();
+      requireReverification();
     }
     Optional<ConfigDecision> decision = configurations.validate(number, block);
     if (decision.isPresent() && decision.get().adopted().isEmpty()) {
@@ -144,6 +144,7 @@ final class BlockJudge implements CommitTarget {
 
   private Optional<String> problemWith(long number, Bytes block, BlockLink link) {
     if (number != height()) {
+      // After a gap, there is no previous hash to compare. The caller checks the join block's hash.
       return number == join.number() ? Optional.empty() : staleSignatures(number, block);
     }
     return link.follows(number, lastHash())
@@ -159,7 +160,7 @@ final class BlockJudge implements CommitTarget {
         : Optional.empty();
   }
 
-  private void markStale() {
+  private void requireReverification() {
     staleBelow =
         higher(staleBelow, node.view().channel(channel).map(ChannelView::provenHeight).orElse(0L));
   }
@@ -172,7 +173,7 @@ final class BlockJudge implements CommitTarget {
     if (problem.isPresent()) {
       return leave(refusal(number, problem.get()));
     }
-    markStale();
+    requireReverification();
     try {
       return configurations
           .apply(config, node)
@@ -218,7 +219,7 @@ final class BlockJudge implements CommitTarget {
     boolean wasMember = configurations.isMember();
     config.ifPresent(next -> {
       configurations.committed(number, block, next);
-      markStale();
+      requireReverification();
     });
     if (storage.isStored() && number != ledger.height()) {
       storage.verified().restartAt(number);
@@ -231,6 +232,7 @@ final class BlockJudge implements CommitTarget {
     writer.announce(
         number, () -> listeners.forEach(listener -> announce(listener, skipped, block)));
     boolean configures = configurations.activeNumber() == number;
+    // A block below the active configuration must not change the ledger's configuration.
     boolean isOutdated = isBelow(number, configurations.activeNumber());
     writer.append(
         number,

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A stored ledger skips only blocks that no source has, and only to reach the join block or
- *       if it holds no other block.
+ *       if it holds no other block. The caller of {@link #allowSkipTo} checks these conditions.
  *   <li>No channel skips a configuration, except to reach its join block.
  *   <li>No channel skips a block that its consumer requires.
  * </ul>
@@ -71,7 +71,7 @@ final class GapRules {
   /** Returns the blocks that the node must not give up on. */
   RequiredBlocks required(Optional<Bytes> afterGap) {
     if (storage.isStored()) {
-      return RequiredBlocks.ALL;
+      return RequiredBlocks.ALL; // A stored ledger skips blocks only through allowSkipTo.
     }
     long configuration =
         afterGap

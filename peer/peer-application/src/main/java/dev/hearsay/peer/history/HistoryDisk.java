@@ -6,13 +6,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows whether old blocks can be read and written. Both fetching and the audit record their
- * failures here. A failure lasts until the next attempt of the fetcher, or of the audit if there is
- * no fetcher. Confined to the loop of old blocks.
+ * Holds the last failure to read, write or verify old blocks. Both fetching and the audit record
+ * their failures here. A failure lasts until the next attempt of the fetcher, or of the audit if
+ * there is no fetcher. Confined to the loop of old blocks.
  */
 final class HistoryDisk {
   private final LedgerStart start;
+
+  /** The activity whose next attempt clears the failure. */
   private Activity retrying = Activity.AUDIT;
+
   private @Nullable String problem;
 
   /** The activities that use the disk. */
