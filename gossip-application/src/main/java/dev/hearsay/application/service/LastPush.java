@@ -16,11 +16,10 @@ import java.util.function.Function;
  * Thread-safe.
  */
 final class LastPush {
-  private static final Push NONE =
-      new Push(CompletableFuture.completedFuture(null), CompletableFuture.completedFuture(null));
+  private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
 
   private final Lock turn = new ReentrantLock();
-  private volatile Push last = NONE;
+  private volatile Push last = new Push(DONE, DONE);
 
   /**
    * The stages of a push, which both fail if the node refuses the block.
@@ -49,10 +48,11 @@ final class LastPush {
   }
 
   private void awaitRoom() {
+    Push push = last;
     try {
-      Await.uninterruptibly(last.room());
+      Await.uninterruptibly(push.room());
     } finally {
-      last = NONE;
+      last = new Push(push.verdict(), DONE); // The verdict holds until another block is stored.
     }
   }
 

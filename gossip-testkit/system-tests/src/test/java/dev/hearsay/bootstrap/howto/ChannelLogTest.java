@@ -373,6 +373,8 @@ class ChannelLogTest {
         .isInstanceOf(ForkedBlockException.class)
         .hasMessageContaining("another publisher may be active");
     assertThat(log.height()).isEqualTo(2);
+    assertThatThrownBy(() -> log.awaitCopies(copies, TIMEOUT))
+        .isInstanceOf(ForkedBlockException.class);
     log.publish(2, chain.getLast());
     assertThat(log.height()).isEqualTo(3);
   }
