@@ -8,7 +8,7 @@ if not defined JAVA_HOME goto build
 set "bin=%JAVA_HOME:"=%\bin\"
 
 :build
-"%bin%java.exe" -XX:TieredStopAtLevel=1 --source 21 "%~dp0.ci\lib\BuildIfStale.java" "%~dp0." %*
+"%bin%java.exe" -XX:TieredStopAtLevel=1 --source 25 "%~dp0.ci\lib\BuildIfStale.java" "%~dp0." %*
 if %errorlevel% neq 0 goto failed
 
 set "HEARSAY_HOME=%~dp0bootstrap\target"
@@ -17,6 +17,6 @@ call "%%~dp0dist\archive\src\hearsay.cmd" %%*
 exit /b %errorlevel%
 
 :failed
-"%bin%javac.exe" --release 21 --version >nul 2>&1
-if errorlevel 1 echo hearsay: install JDK 21 or newer, and set JAVA_HOME to its directory; JAVA_HOME is "%JAVA_HOME%" 1>&2
+"%bin%javac.exe" --release 25 --version >nul 2>&1
+if errorlevel 1 echo hearsay: install JDK 25 or newer, and set JAVA_HOME to its directory; JAVA_HOME is "%JAVA_HOME%" 1>&2
 exit /b 2

@@ -4,8 +4,8 @@
 # a Maven repository) if it is set, and otherwise the installed Maven and its configured repositories. This keeps
 # repository URLs out of the source tree. See docs/adr/0001.
 set -euo pipefail
-version=3.9.16
-sha512=ed41650d42485cfc243fad22158caf9cbb5dc408ce7a09ddb94dd42a019de929ca43065bfa450612cf12bf78b5cafa3884b96c090de326ff590448c933454af3
+version=3.10.3
+sha512=008350813d96c3c8acfb9aab794f4ee6604d6834a48b313201a4dbd37836b65b1a116dd1f70a6352155fd9cde0296574beb00ee74e9d3484ecd233932d298fe9
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 dists=${MAVEN_USER_HOME:-~/.m2}/wrapper/dists
 maven=$dists/apache-maven-$version-hearsay
@@ -28,15 +28,15 @@ fetch() {
   elif command -v mvn >/dev/null 2>&1; then
     (cd "$1" && mvn -B -q "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy" \
       -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1") >&2 ||
-      fail "mvn cannot fetch Maven $version: install Maven 3.8.6 or newer, or set MVNW_REPOURL"
+      fail "mvn cannot fetch Maven $version: install Maven 3.10 or newer, or set MVNW_REPOURL"
   else
-    fail "mvn is not on the PATH: install Maven 3.8.6 or newer, or set MVNW_REPOURL to the root URL of a Maven repository"
+    fail "mvn is not on the PATH: install Maven 3.10 or newer, or set MVNW_REPOURL to the root URL of a Maven repository"
   fi
 }
 
 if [ ! -x "$maven/bin/mvn" ]; then
   jar=${JAVA_HOME:+$JAVA_HOME/bin/}jar
-  command -v "$jar" >/dev/null 2>&1 || fail "cannot find $jar: install JDK 21 or newer, and set JAVA_HOME to its directory"
+  command -v "$jar" >/dev/null 2>&1 || fail "cannot find $jar: install JDK 25 or newer, and set JAVA_HOME to its directory"
   mkdir -p "$dists"
   work=$(mktemp -d "$dists/fetch.XXXXXX")
   trap 'rm -rf "$work"' EXIT

@@ -138,13 +138,13 @@ public final class BuildIfStale {
             .lines()
             .toList();
     if (lines.stream().anyMatch(line -> line.contains("requires Maven version"))) {
-      fail("Maven is too old: install Maven 3.8.6 or newer, and put it on the PATH");
+      fail("Maven is too old: install Maven 3.10 or newer, and put it on the PATH");
     }
     List<String> errors = lines.stream().filter(line -> line.contains("ERROR")).toList();
     (errors.isEmpty() ? lines : errors).stream().limit(20).forEach(System.err::println);
     System.err.println(
         errors.isEmpty()
-            ? "hearsay: Maven did not start: install Maven 3.8.6 or newer, and put it on the PATH"
+            ? "hearsay: Maven did not start: install Maven 3.10 or newer, and put it on the PATH"
             : "hearsay: if a file is in use, stop the Hearsay processes that are running");
   }
 

@@ -22,6 +22,9 @@ jobs:
           java-version: 25
           check-latest: true
           cache: maven
+      - name: Put the wrapper's Maven on the PATH
+        shell: bash
+        run: ./mvnw -B --version | tr -d '\r' | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >>"$GITHUB_PATH"
       - name: Install the tools that some tests need
         run: |
           sudo apt-get update

@@ -17,8 +17,8 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        # The supported LTS releases, and the newest release.
-        java: [21, 25, 27]
+        # The supported LTS release, and the newest release.
+        java: [25, 27]
         include:
           - {os: ubuntu-latest, shell: bash}
           - {os: macos-latest, shell: "zsh -e {0}"}
@@ -39,5 +39,8 @@ jobs:
           java-version: ${{ matrix.java }}
           check-latest: true
           cache: maven
+      - name: Put the wrapper's Maven on the PATH
+        shell: bash
+        run: ./mvnw -B --version | tr -d '\r' | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >>"$GITHUB_PATH"
       - run: ./hearsay demo
       - run: mvn -B verify

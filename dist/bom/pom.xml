@@ -217,7 +217,7 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Maven 3.8 would select a version that rejects the other modules' form of altDeploymentRepository. -->
+          <!-- This POM has no parent, so it repeats the version that the other modules use. -->
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>

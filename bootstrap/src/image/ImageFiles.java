@@ -178,10 +178,6 @@ public final class ImageFiles {
     Path runtime = home.resolve("runtime");
     List<String> modules = new ArrayList<>(List.of(MODULES.split(",")));
     modules.addAll(ADDED_MODULES);
-    if (VERSION < 22) {
-      // Later versions have the elliptic curves in java.base.
-      modules.add("jdk.crypto.ec");
-    }
     List<String> arguments = new ArrayList<>();
     arguments.add("--add-modules=" + String.join(",", modules));
     arguments.add("--add-options=" + options());
@@ -191,10 +187,8 @@ public final class ImageFiles {
     arguments.add("--no-header-files");
     arguments.add("--no-man-pages");
     arguments.add("--output=" + runtime);
-    if (VERSION > 23) {
-      // Otherwise, jlink refuses to link from a JDK whose security settings have been customized.
-      arguments.add("--ignore-modified-runtime");
-    }
+    // Otherwise, jlink refuses to link from a JDK whose security settings have been customized.
+    arguments.add("--ignore-modified-runtime");
     int linked =
         ToolProvider.findFirst("jlink")
             .orElseThrow(() ->
@@ -254,7 +248,7 @@ public final class ImageFiles {
             + " -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false"
             + " -Dcom.amazon.corretto.crypto.provider.useExternalLib=true"
             + " -Djna.boot.library.path=/usr/lib";
-    if (VERSION == 25 || VERSION == 26) {
+    if (VERSION <= 26) {
       // With compact object headers, these versions copy some arrays incorrectly.
       options += " -XX:-UseCompactObjectHeaders";
     }
@@ -265,11 +259,8 @@ public final class ImageFiles {
       // run.
       options += " -XX:+NeverActAsServerClassMachine -XX:TieredStopAtLevel=4";
     }
-    if (VERSION > 24) {
-      // Some collectors cannot use the ahead-of-time cache, but that is not worth a warning.
-      options += " -Xlog:aot*=off:stderr";
-    }
-    return options;
+    // Some collectors cannot use the ahead-of-time cache, but that is not worth a warning.
+    return options + " -Xlog:aot*=off:stderr";
   }
 
   /**

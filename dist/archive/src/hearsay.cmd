@@ -19,13 +19,12 @@ if errorlevel 1 goto noJava
 set "javaVersion=0"
 for /f "tokens=4" %%v in ('java.exe -fullversion 2^>^&1') do set "javaVersion=%%~v"
 for /f "delims=.+-" %%v in ("%javaVersion%") do set "javaVersion=%%v"
-if %javaVersion% lss 21 goto noJava
+if %javaVersion% lss 25 goto noJava
 
 rem JVM warnings go to standard error, because standard output is reserved for results.
-set "required=--enable-native-access=ALL-UNNAMED -Xlog:disable -Xlog:all=warning:stderr"
-if %javaVersion% geq 23 set "required=%required% --sun-misc-unsafe-memory-access=allow"
+set "required=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xlog:disable -Xlog:all=warning:stderr"
 rem These versions copy some arrays incorrectly with compact object headers, which some vendors enable by default.
-if %javaVersion% geq 25 if %javaVersion% leq 26 set "required=%required% -XX:-UseCompactObjectHeaders"
+if %javaVersion% leq 26 set "required=%required% -XX:-UseCompactObjectHeaders"
 
 java.exe %required% %HEARSAY_OPTS% -jar "%jar%" %*
 exit /b %errorlevel%
@@ -35,9 +34,9 @@ exit /b %errorlevel%
 exit /b 2
 
 :wrongJavaHome
->&2 echo hearsay: JAVA_HOME is "%JAVA_HOME%", but that directory does not contain bin\java.exe: set it to the directory of Java 21 or newer
+>&2 echo hearsay: JAVA_HOME is "%JAVA_HOME%", but that directory does not contain bin\java.exe: set it to the directory of Java 25 or newer
 exit /b 2
 
 :noJava
->&2 echo hearsay: requires Java 21 or newer: install it, and set JAVA_HOME to its directory
+>&2 echo hearsay: requires Java 25 or newer: install it, and set JAVA_HOME to its directory
 exit /b 2

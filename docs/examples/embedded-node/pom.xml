@@ -11,7 +11,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <hearsay.version>0.1.0-SNAPSHOT</hearsay.version>
     <!-- The directory that contains the keys and the genesis block. The default is where you run Maven. -->
     <folder>${user.dir}</folder>
@@ -52,23 +52,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Maven itself may run on an older JDK. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
@@ -104,17 +87,16 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- mvn compile exec:exec runs the example with the JDK selected above. -->
+        <!-- mvn compile exec:exec runs the example with Maven's JDK. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
-          <executable>java</executable>
+          <executable>${java.home}/bin/java</executable>
           <arguments>
-            <!-- These options prevent Java 25's warnings about gRPC and Guice. The last lets Java 21 ignore the second. -->
+            <!-- These options prevent Java's warnings about gRPC and Guice. -->
             <argument>--enable-native-access=ALL-UNNAMED</argument>
             <argument>--sun-misc-unsafe-memory-access=allow</argument>
-            <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
             <argument>-classpath</argument>
             <classpath/>
             <argument>example.TwoNodes</argument>

@@ -8,7 +8,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <hearsay.version>0.1.0-SNAPSHOT</hearsay.version>
   </properties>
 
@@ -47,17 +47,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <!-- Selects a JDK 21 or later, even if Maven itself runs on an older JDK. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[21,)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>

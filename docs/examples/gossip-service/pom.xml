@@ -8,7 +8,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <hearsay.version>0.1.0-SNAPSHOT</hearsay.version>
     <!-- The class that mvn exec:exec runs. -->
     <program>TwoOrganizations</program>
@@ -58,22 +58,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Selects JDK 21 or later, even if Maven or the java on the PATH is older. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <configuration>
-          <version>[21,)</version>
-          <useJdk>Never</useJdk>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
       </plugin>
@@ -90,12 +74,11 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
-          <executable>java</executable>
+          <executable>${java.home}/bin/java</executable>
           <arguments>
-            <!-- These options prevent Java 25's warnings about gRPC and Guice. The last lets Java 21 ignore the second. -->
+            <!-- These options prevent Java's warnings about gRPC and Guice. -->
             <argument>--enable-native-access=ALL-UNNAMED</argument>
             <argument>--sun-misc-unsafe-memory-access=allow</argument>
-            <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
             <argument>-classpath</argument>
             <classpath/>
             <argument>example.${program}</argument>

@@ -17,7 +17,7 @@
   <version>1</version>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.1.0-SNAPSHOT</hearsay.version>
   </properties>
 
@@ -46,22 +46,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <!-- Maven itself may run on an older JDK. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

@@ -22,18 +22,15 @@ public final class ImageCache {
   private static final String WARNING = "warning: the image has no ahead-of-time cache";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final int FIRST_SUPPORTED_JAVA = 25;
 
   private ImageCache() {}
 
   /** Tries to create the cache. */
   public static void main(String[] args) throws IOException, InterruptedException {
-    if (Runtime.version().feature() >= FIRST_SUPPORTED_JAVA) {
-      Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-      create(java, Path.of(args[0]), TIMEOUT)
-          .ifPresent(
-              reason -> System.out.println(WARNING + ", so nodes start more slowly: " + reason));
-    }
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    create(java, Path.of(args[0]), TIMEOUT)
+        .ifPresent(
+            reason -> System.out.println(WARNING + ", so nodes start more slowly: " + reason));
   }
 
   /** Creates the cache, or returns the reason why there is none. */

@@ -90,7 +90,7 @@ public final class CheckLauncher {
       if (!output.contains("ERROR") || output.contains("requires Maven version")) {
         output.lines().limit(5).forEach(System.err::println);
         throw new IllegalStateException(
-            "Maven did not start, or is too old: install Maven 3.8.6 or newer, and put it on the"
+            "Maven did not start, or is too old: install Maven 3.10 or newer, and put it on the"
                 + " PATH. See "
                 + log);
       }
@@ -111,7 +111,7 @@ public final class CheckLauncher {
     }
     List<String> arguments =
         new ArrayList<>(
-            List.of("--release", "21", "-proc:none", "-cp", classPath, "-d", classes.toString()));
+            List.of("--release", "25", "-proc:none", "-cp", classPath, "-d", classes.toString()));
     files.forEach(file -> arguments.add(file.toString()));
     if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new))
         != 0) {

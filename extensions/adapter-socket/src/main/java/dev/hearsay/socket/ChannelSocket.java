@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A view of any channel as a connected socket, because the JDK's blocking TLS runs only over
- * sockets. The streams of {@link java.nio.channels.Channels} cannot be used, because on Java 21
- * they hold a monitor while they block, which would pin a virtual thread to its carrier.
+ * sockets.
  */
 final class ChannelSocket extends Socket {
 

@@ -48,7 +48,6 @@ final class FrameStream {
 
   private final DataInputStream in;
 
-  /** Not a DataOutputStream, whose monitor would pin a blocked virtual thread on Java 21. */
   private final OutputStream out;
 
   FrameStream(Socket socket) throws IOException {

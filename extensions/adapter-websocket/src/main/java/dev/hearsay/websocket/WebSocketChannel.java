@@ -134,7 +134,6 @@ final class WebSocketChannel implements ByteChannel {
     return content.length;
   }
 
-  /** Netty's own futures wait on a monitor, which would pin a virtual thread on Java 21. */
   private static void await(CompletableFuture<Void> future) throws IOException {
     try {
       future.get();

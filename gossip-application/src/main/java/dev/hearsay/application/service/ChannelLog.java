@@ -21,8 +21,8 @@ public interface ChannelLog extends AutoCloseable {
   /**
    * Verifies a block, waits until the network has room for it, stores it durably, and then pushes
    * it to the local organization. The consumer gets the block too. Peers may not have the block
-   * when this method returns, so call {@link #awaitCopies} before you close the log. An interrupt does
-   * not end the wait, which lasts a few seconds per block while a peer is frozen.
+   * when this method returns, so call {@link #awaitCopies} before you close the log. An interrupt
+   * does not end the wait, which lasts a few seconds per block while a peer is frozen.
    *
    * <p>The node may refuse to push a stored block, for example because another writer's block has
    * arrived in the meantime. The next call of this method then throws the reason, and stores
@@ -44,7 +44,8 @@ public interface ChannelLog extends AutoCloseable {
    * Waits until enough peers report that they have stored as many blocks as this log has now. Only
    * heights are compared, so a channel must have one writer at a time.
    *
-   * @throws TimeoutException if too few peers reported that height in time, or the node has not pushed the last published block yet
+   * @throws TimeoutException if too few peers reported that height in time, or the node has not
+   *     pushed the last published block yet
    * @throws ForkedBlockException if the node has refused to push the last published block, because
    *     another writer's block arrived first
    * @throws IllegalStateException if the log is closed
@@ -65,7 +66,8 @@ public interface ChannelLog extends AutoCloseable {
    * Saves the consumer's position, and leaves the channel. Closing the node closes its logs too. No
    * further block is passed on, and the store stays open. Unless the consumer calls this method, it
    * waits up to 20 seconds for a running consumer, whereas closing the node waits five. A consumer
-   * that takes longer gets its block again after a restart. If the store hangs, this method waits another 20 seconds.
+   * that takes longer gets its block again after a restart. If the store hangs, this method waits
+   * another 20 seconds.
    */
   @Override
   void close();

@@ -204,7 +204,6 @@ public final class EventListeners implements GossipMetrics {
 
   /** Logs that a node is being closed although a listener or consumer is still running. */
   public static void warnOfAbandonedCallback(Duration timeout) {
-    LOG.warn(
-        "closing although a callback has not returned after {} s", timeout.toSeconds());
+    LOG.warn("closing although a callback has not returned after {} s", timeout.toSeconds());
   }
 }

@@ -78,7 +78,7 @@ class BuildIfStaleTest {
     assertThat(List.of(first, launch()))
         .allSatisfy(result -> {
           assertThat(result.text())
-              .contains("from Maven", "install Maven 3.8.6", "the build failed");
+              .contains("from Maven", "install Maven 3.10", "the build failed");
           assertThat(result.exitCode()).isEqualTo(2);
         });
   }

@@ -117,7 +117,7 @@ class CheckoutLauncherTest {
     Files.delete(jar);
     write("bin/mvn", "#!/bin/sh\necho 'Unrecognized option: -ntp'\nexit 1\n");
 
-    assertThat(run("hearsay")).contains("Unrecognized option", "install Maven 3.8.6 or newer");
+    assertThat(run("hearsay")).contains("Unrecognized option", "install Maven 3.10 or newer");
   }
 
   @Test
@@ -125,7 +125,7 @@ class CheckoutLauncherTest {
     Files.delete(jar);
     write("bin/mvn", "#!/bin/sh\necho '[ERROR] requires Maven version 3.6.3'\nexit 1\n");
 
-    assertThat(run("hearsay")).contains("install Maven 3.8.6 or newer").doesNotContain("3.6.3");
+    assertThat(run("hearsay")).contains("install Maven 3.10 or newer").doesNotContain("3.6.3");
   }
 
   @Test

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,7 +135,6 @@ class LauncherTest {
 
   @Test
   void noCacheIsMadeIfItCouldNotBeUsed() throws Exception {
-    launch("24", Map.of(), "node");
     launch("25", Map.of(), "members");
     launch("25", Map.of("HEARSAY_OPTS", "-Xshare:off"), "node");
     launch("25", Map.of("JAVA_TOOL_OPTIONS", "-XX:SharedArchiveFile=own.jsa"), "node");
@@ -213,7 +211,7 @@ class LauncherTest {
     Path file =
         Files.writeString(home.resolve("arguments"), "-Dchild='-Xms1g -XX:+UseZGC' # -XX:+UseG1GC");
 
-    assertThat(launch("21", Map.of("HEARSAY_OPTS", "@" + file), "node"))
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "@" + file), "node"))
         .contains("-XX:+UseSerialGC", "-Xms24m");
   }
 
@@ -222,7 +220,7 @@ class LauncherTest {
     Path file = home.resolve("arguments");
     Files.writeString(file, "@" + file);
 
-    assertThat(launch("21", Map.of("HEARSAY_OPTS", "@missing @" + file), "node"))
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "@missing @" + file), "node"))
         .startsWith("--enable-native-access=ALL-UNNAMED")
         .contains("@missing", "@" + file);
   }
@@ -266,15 +264,8 @@ class LauncherTest {
   }
 
   @Test
-  void java21GetsNoOptionsOfNewerOnes() throws Exception {
-    assertThat(launch("21.0.4", Map.of(), "simulate"))
-        .contains("-XX:+UseParallelGC")
-        .doesNotContain(UNSAFE_MEMORY);
-  }
-
-  @Test
-  void newerJavaGetsItsOptions() throws Exception {
-    assertThat(launch("23", Map.of(), "simulate")).contains(UNSAFE_MEMORY);
+  void librariesMayUseUnsafeWithoutAWarning() throws Exception {
+    assertThat(launch("25", Map.of(), "simulate")).contains(UNSAFE_MEMORY);
   }
 
   /** Java 25 and 26 copy some arrays wrongly with them, and vendors may switch them on. */
@@ -288,14 +279,13 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"21.0.4", "24", "27"})
+  @ValueSource(strings = {"27", "28"})
   void otherJavaDecidesAboutCompactObjectHeadersItself(String version) throws Exception {
     assertThat(launch(version, Map.of(), "node"))
         .noneMatch(argument -> argument.contains(COMPACT_HEADERS));
   }
 
   @Test
-  @EnabledForJreRange(minVersion = 25, disabledReason = "needs compact object headers")
   void platformCannotSwitchCompactObjectHeadersOn() throws Exception {
     String wanted = SHOW_OPTIONS + " -XX:+UseCompactObjectHeaders";
 
@@ -311,7 +301,7 @@ class LauncherTest {
         Files.isReadable(setting)
             && Stream.of("[always]", "[madvise]").anyMatch(Files.readString(setting)::contains);
 
-    assertThat(launch("21", Map.of(), "simulate").contains("-XX:+UseTransparentHugePages"))
+    assertThat(launch("25", Map.of(), "simulate").contains("-XX:+UseTransparentHugePages"))
         .isEqualTo(available);
   }
 
@@ -321,23 +311,20 @@ class LauncherTest {
 
     assertThat(launch("25", Map.of(), "node"))
         .contains("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=8m", trim);
-    assertThat(launch("21", Map.of(), "node"))
-        .contains("-XX:+UseSerialGC", "-Xms24m")
-        .doesNotContain(trim);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"17.0.15", "1.8.0_402"})
+  @ValueSource(strings = {"24.0.2", "21.0.4", "1.8.0_402"})
   void olderJavaIsRefusedInOneLine(String version) throws Exception {
     assertThat(launch(version, Map.of(), "demo"))
         .singleElement()
         .asString()
-        .startsWith("hearsay: requires Java 21 or newer, but " + java.resolve("bin/java"));
+        .startsWith("hearsay: requires Java 25 or newer, but " + java.resolve("bin/java"));
   }
 
   @Test
   void ownOptionsReplaceTheCollector() throws Exception {
-    assertThat(launch("21", Map.of("HEARSAY_OPTS", "-Xmx1g -XX:+UseZGC"), "simulate"))
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "-Xmx1g -XX:+UseZGC"), "simulate"))
         .contains("-Xmx1g", "-XX:+UseZGC")
         .doesNotContain("-XX:+UseParallelGC");
   }
@@ -380,8 +367,8 @@ class LauncherTest {
     Path named = Files.createDirectory(other.resolve("a b"));
     Files.copy(home.resolve("hearsay.jar"), named.resolve("hearsay.jar"));
 
-    assertThat(launch("21", Map.of(), "demo")).contains(home.resolve("hearsay.jar").toString());
-    assertThat(launch("21", Map.of("HEARSAY_HOME", named.toString()), "demo"))
+    assertThat(launch("25", Map.of(), "demo")).contains(home.resolve("hearsay.jar").toString());
+    assertThat(launch("25", Map.of("HEARSAY_HOME", named.toString()), "demo"))
         .contains(named.resolve("hearsay.jar").toString());
   }
 
@@ -391,7 +378,7 @@ class LauncherTest {
     Files.createSymbolicLink(folder.resolve("first"), folder.relativize(home.resolve("hearsay")));
     Path second = Files.createSymbolicLink(home.resolve("second"), Path.of("my programs/first"));
 
-    assertThat(run(second, fakeJava("21"), Map.of(), "demo"))
+    assertThat(run(second, fakeJava("25"), Map.of(), "demo"))
         .contains(home.resolve("hearsay.jar").toString());
   }
 
@@ -399,7 +386,7 @@ class LauncherTest {
   void copyOfTheScriptAloneSaysWhatIsMissing() throws Exception {
     Files.delete(home.resolve("hearsay.jar"));
 
-    assertThat(launch("21", Map.of(), "demo"))
+    assertThat(launch("25", Map.of(), "demo"))
         .singleElement()
         .asString()
         .startsWith("hearsay: there is no hearsay.jar in " + home + ": link to the script");
@@ -408,7 +395,7 @@ class LauncherTest {
   /** Java would look for classes in two folders, since the colon separates them. */
   @Test
   void folderWithAColonIsRefusedInOneLine() throws Exception {
-    assertThat(launch("21", Map.of("HEARSAY_HOME", "/opt/12:30"), "demo"))
+    assertThat(launch("25", Map.of("HEARSAY_HOME", "/opt/12:30"), "demo"))
         .singleElement()
         .asString()
         .endsWith("colon in its name: rename /opt/12:30");
@@ -434,7 +421,7 @@ class LauncherTest {
   @Test
   @Tag("smoke")
   void argumentsArePassedAsTheyAre() throws Exception {
-    assertThat(launch("21", Map.of(), "crypto", "two words", "*"))
+    assertThat(launch("25", Map.of(), "crypto", "two words", "*"))
         .endsWith("crypto", "two words", "*");
   }
 
@@ -477,7 +464,7 @@ class LauncherTest {
 
   @Test
   void limitOnTheYoungGenerationKeepsTheSmallInitialHeap() throws IOException {
-    assertThat(launch("21", Map.of("HEARSAY_OPTS", "-XX:MaxNewSize=16m"), "node"))
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "-XX:MaxNewSize=16m"), "node"))
         .contains("-Xms24m");
   }
 }

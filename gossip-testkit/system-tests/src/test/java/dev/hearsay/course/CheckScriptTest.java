@@ -92,7 +92,7 @@ class CheckScriptTest {
     assertCannotRun(project.script("--grade", "target"), "target is not a submission");
     assertCannotRun(
         project.script("1").environment(Map.of("CHECK_SECONDS", "1m")), "CHECK_SECONDS");
-    assertCannotRun(project.script("1").environment(Map.of("JAVA_HOME", "missing")), "JDK 21");
+    assertCannotRun(project.script("1").environment(Map.of("JAVA_HOME", "missing")), "JDK 25");
     assertCannotRun(project.write("checks.txt", "1.1 1.5 Test").script("1"), "found: 1.1 1.5 Test");
     assertCannotRun(
         project.write("checks.txt", "3.1 1 EpidemicTest#mised").script("--grade", "."),

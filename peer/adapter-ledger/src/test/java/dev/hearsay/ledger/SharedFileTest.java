@@ -16,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,9 +120,6 @@ class SharedFileTest {
   }
 
   @Test
-  @EnabledForJreRange(
-      minVersion = 25,
-      disabledReason = "JFR in Java 21 does not record every force")
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "Windows cannot force a directory")

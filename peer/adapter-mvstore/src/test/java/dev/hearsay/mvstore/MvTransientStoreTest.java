@@ -39,7 +39,6 @@ import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.StringDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -201,9 +200,6 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
-  @EnabledForJreRange(
-      minVersion = 25,
-      disabledReason = "JFR in Java 21 does not record every force")
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "Windows cannot force a directory")

@@ -45,9 +45,6 @@ public final class HearsayImage {
   private static final String MODULES_ARGUMENT = "JDK_MODULES";
   private static final int TAG_BYTES = 6;
 
-  /** The first Java version that supports all the JVM options in the Dockerfile. */
-  private static final int NEWEST_OPTIONS = 25;
-
   /** The prefix of the lines in which a step of the Dockerfile reports a nonfatal problem. */
   private static final String WARNING = "warning: ";
 
@@ -266,20 +263,11 @@ public final class HearsayImage {
     }
   }
 
-  /**
-   * Returns the last stage of the project's Dockerfile, which copies in the prepared files. For
-   * older Java versions, the options that they do not support are removed or ignored.
-   */
+  /** Returns the last stage of the project's Dockerfile, which copies in the prepared files. */
   private static String lastStage() throws IOException {
     String dockerfile = resource(DOCKERFILE);
-    String stage =
-        dockerfile
-            .substring(dockerfile.indexOf("FROM scratch"))
-            .replace("COPY --from=files /image/ ", "COPY files ");
-    return Runtime.version().feature() < NEWEST_OPTIONS
-        ? stage
-            .replace("\"--sun-misc-unsafe-memory-access=allow\", ", "")
-            .replace("java\", ", "java\", \"-XX:+IgnoreUnrecognizedVMOptions\", ")
-        : stage;
+    return dockerfile
+        .substring(dockerfile.indexOf("FROM scratch"))
+        .replace("COPY --from=files /image/ ", "COPY files ");
   }
 }

@@ -3,13 +3,11 @@
 package dev.hearsay.testkit.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.containers.WithEngine;
 import dev.hearsay.fixtures.process.ChildProcess;
-import dev.hearsay.fixtures.process.CommandResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,15 +60,6 @@ final class HearsayImageIT {
     }
 
     assertThat(firstStages()).isSubsetOf(before);
-  }
-
-  @Test
-  void imageIsBuiltFromJdk21() {
-    CommandResult jdk = ChildProcess.of(Repository.file(".ci/lib/find-java21").toString()).run();
-    assumeTrue(jdk.exitCode() == 0, jdk.text());
-
-    assertThat(test(jdk.out().strip() + "/bin/java", "host").run().expectSuccess())
-        .contains("version \"21", "blocks [1]");
   }
 
   private List<String> firstStages() {

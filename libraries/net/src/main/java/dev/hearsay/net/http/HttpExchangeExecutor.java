@@ -138,10 +138,7 @@ final class HttpExchangeExecutor implements Executor {
     current.exchange = exchange;
   }
 
-  /**
-   * A request body that reveals when the handler is waiting for the client. It also skips by
-   * reading, because on Java 21, the server's own stream would skip past the end of the body.
-   */
+  /** A request body that reveals when the handler is waiting for the client. */
   private static final class Body extends InputStream {
     private final InputStream in;
     private final Running reader;

@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Two known JDK bugs that can hang a node or make it misbehave. Both were introduced in Java 24.
- */
+/** Two known JDK bugs that can hang a node or make it misbehave. */
 public enum JdkBugs {
   /**
    * A virtual thread never returns from a timed {@link Object#wait}. Only transports other than
@@ -22,8 +20,6 @@ public enum JdkBugs {
   /** The remote side of a TLS connection cannot decrypt what this side has encrypted. */
   WRONG_ENCRYPTION(
       "AES-GCM encrypts data of certain sizes incorrectly on x86-64", "JDK-8371864", "25.0.3");
-
-  private static final int FIRST_FEATURE = 24;
 
   private final String effect;
   private final String issue;
@@ -45,12 +41,10 @@ public enum JdkBugs {
 
   /** Returns the next version that fixes this bug, or empty if {@code java} is not affected. */
   private Optional<Runtime.Version> fixFor(Runtime.Version java) {
-    return java.feature() < FIRST_FEATURE
-        ? Optional.empty()
-        : fixedIn.stream()
-            .filter(update -> update.feature() >= java.feature())
-            .findFirst()
-            .filter(update -> java.compareTo(update) < 0);
+    return fixedIn.stream()
+        .filter(update -> update.feature() >= java.feature())
+        .findFirst()
+        .filter(update -> java.compareTo(update) < 0);
   }
 
   /**

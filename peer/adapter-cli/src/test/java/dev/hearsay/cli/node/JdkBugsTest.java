@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JdkBugsTest {
   @ParameterizedTest
   @CsvSource({
-    "24.0.2, 25.0.4",
     "25+36-LTS, 25.0.4",
     "25.0.2+10-LTS, 25.0.4",
     "25.0.3+9-LTS, 25.0.4",
@@ -25,8 +24,7 @@ class JdkBugsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"21", "21.0.9+10-LTS", "23.0.2", "25.0.4+7-LTS", "25.0.5.1+4", "26.0.1+8", "27"})
+  @ValueSource(strings = {"25.0.4+7-LTS", "25.0.5.1+4", "26.0.1+8", "27"})
   void otherVersionsNeedNone(String java) {
     assertThat(JdkBugs.describe(Runtime.Version.parse(java), false)).isEmpty();
   }

@@ -71,7 +71,7 @@ public final class PemReader {
     }
   }
 
-  /** Rejects BER's indefinite length, which Java 21 reads recursively until the stack overflows. */
+  /** Rejects BER's indefinite length, which DER forbids, and which a parser reads recursively. */
   private static ByteArrayInputStream streamOf(byte[] der) throws GeneralSecurityException {
     if (der.length > 1 && der[1] == INDEFINITE_LENGTH) {
       throw new GeneralSecurityException("not DER");
