@@ -22,11 +22,11 @@
   </licenses>
 
   <properties>
-    <protobuf.version>4.36.2</protobuf.version>
-    <grpc.version>1.85.1</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
-    <error-prone-annotations.version>2.53.0</error-prone-annotations.version>
+    <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
   </properties>
 
   <dependencyManagement>

@@ -45,7 +45,7 @@
       <!-- Contains the texts of the SPDX licenses. None of its classes is used. -->
       <groupId>org.cyclonedx</groupId>
       <artifactId>cyclonedx-core-java</artifactId>
-      <version>12.2.0</version>
+      <version>13.5.0</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>

@@ -52,7 +52,7 @@ final class NetworkPerClass implements ParameterResolver {
         .getParent()
         .orElseThrow()
         .getStore(HERE)
-        .getOrComputeIfAbsent(tests, key -> start(network, emptyFolder(tests.getSimpleName())));
+        .computeIfAbsent(tests, key -> start(network, emptyFolder(tests.getSimpleName())));
   }
 
   private static TestNetwork start(
