@@ -141,7 +141,7 @@ final class BcMessageCryptoServiceTest {
     @Test
     void peerIsCalledByTheCommonNameInItsCertificate() {
       PkiId peer = world.colleague().self().pkiId();
-      var ignored = world.own().validate(world.colleague().self().identity());
+      var _ = world.own().validate(world.colleague().self().identity());
 
       assertThat(world.own().nameOf(peer)).contains("peer1.org1");
     }

@@ -167,11 +167,11 @@ final class SharedMspsTest {
     library.onKey =
         () -> {
           parsing.complete(true);
-          var ignored = resume.join();
+          var _ = resume.join();
         };
     try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
       try {
-        var ignored = threads.submit(() -> trust.accept(config(0, slow)));
+        var _ = threads.submit(() -> trust.accept(config(0, slow)));
         assertThat(parsing.get(10, SECONDS)).isTrue();
 
         threads.submit(() -> trust.accept(config(1, other.inChannel()))).get(10, SECONDS);
@@ -284,7 +284,7 @@ final class SharedMspsTest {
         () -> {
           System.gc();
           double before = parses.call();
-          var ignored = trust.managerOf(config(9, shared));
+          var _ = trust.managerOf(config(9, shared));
           return parses.call() == before;
         };
 

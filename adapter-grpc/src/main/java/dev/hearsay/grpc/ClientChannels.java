@@ -100,7 +100,7 @@ record ClientChannels(
       if (tls != null) {
         tls.setHandshakeTimeoutMillis(0);
       }
-      var ignored = context.write(bytes, promise);
+      var _ = context.write(bytes, promise);
     }
   }
 

@@ -72,7 +72,7 @@ final class ConnectProgress {
    */
   void watch(NioSocketChannel socket) {
     Duration share = DialOrder.shareOf(timeout, resolver.addressCount());
-    var ignored = socket.config().setConnectTimeoutMillis((int) share.toMillis());
+    var _ = socket.config().setConnectTimeoutMillis((int) share.toMillis());
     socket.pipeline().addFirst(new ConnectObserver());
   }
 
@@ -84,7 +84,7 @@ final class ConnectProgress {
         SocketAddress local,
         ChannelPromise promise) {
       tunnel = context.pipeline().get(ProxyHandler.class);
-      var ignored =
+      var _ =
           context
               .connect(remote, local, promise)
               .addListener(connect -> {

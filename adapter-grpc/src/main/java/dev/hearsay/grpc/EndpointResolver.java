@@ -125,7 +125,7 @@ final class EndpointResolver extends NameResolver {
     try {
       CompletableFuture<InetAddress[]> found = lookUp();
       lookup = found;
-      var ignored =
+      var _ =
           found
               .thenApplyAsync(this::resolved, transports.blocking())
               .exceptionally(this::unresolved)
@@ -149,7 +149,7 @@ final class EndpointResolver extends NameResolver {
                 isLookupSlow = true;
                 slow.complete(null);
               });
-      var ignored = found.whenComplete((answer, failure) -> timer.cancel(false));
+      var _ = found.whenComplete((answer, failure) -> timer.cancel(false));
     }
     return found;
   }

@@ -93,7 +93,7 @@ public final class GrpcComm implements Comm, TlsTrust {
     this.transports = transports;
     this.tls =
         switch (settings.security()) {
-          case TransportSecurity.Plaintext ignored -> null;
+          case TransportSecurity.Plaintext _ -> null;
           case TransportSecurity.MutualTls mutual -> TlsContexts.load(mutual);
         };
     this.configuredRoots =

@@ -89,7 +89,7 @@ final class GrpcConnector {
    */
   void afterFinishTimeout(Runnable action) {
     try {
-      var ignored = transports.schedule(settings.timeouts().finish(), action);
+      var _ = transports.schedule(settings.timeouts().finish(), action);
     } catch (RejectedExecutionException closed) {
       // All connections are closed, so there is nothing to wait for.
     }
@@ -174,7 +174,7 @@ final class GrpcConnector {
             public void onClose(Status status, Metadata trailers) {
               if (tls != null && tls.library().onFailure(status.getCause())) {
                 channel.enterIdle(); // The next connection uses the other TLS library.
-                var ignored = transports.schedule(Duration.ZERO, Attempt.this::start);
+                var _ = transports.schedule(Duration.ZERO, Attempt.this::start);
               } else {
                 end(namingPing(progress.explain(status)));
               }

@@ -77,7 +77,7 @@ public final class GrpcOrdererClient implements OrdererClient {
     this.clock = clock;
     OrdererTls tls =
         switch (settings.security()) {
-          case TransportSecurity.Plaintext ignored -> null;
+          case TransportSecurity.Plaintext _ -> null;
           case TransportSecurity.MutualTls mutual -> new OrdererTls(mutual);
         };
     this.sender = new DeliverCodec.Sender(self, tls == null ? Bytes.EMPTY : tls.hash(), sign);

@@ -144,7 +144,7 @@ final class GrpcServer {
         .findAny()
         .ifPresentOrElse(
             connection -> {
-              var ignored = connection.closeFuture().addListener(closed -> action.run());
+              var _ = connection.closeFuture().addListener(closed -> action.run());
             },
             action);
   }
@@ -163,7 +163,7 @@ final class GrpcServer {
     if (!limiter.admit(host)) {
       return false;
     }
-    var ignored = connection.closeFuture().addListener(closed -> limiter.release(host));
+    var _ = connection.closeFuture().addListener(closed -> limiter.release(host));
     return true;
   }
 

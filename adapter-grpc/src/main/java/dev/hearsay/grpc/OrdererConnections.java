@@ -150,7 +150,7 @@ final class OrdererConnections {
     awaited.forEach(Connection::seekProof);
     if (!isCheckScheduled && open.stream().anyMatch(Connection::hasStreams)) {
       try {
-        var ignored =
+        var _ =
             channels
                 .transports()
                 .schedule(SilentConnections.INTERVAL, () -> checks.execute(this::onCheckDue));

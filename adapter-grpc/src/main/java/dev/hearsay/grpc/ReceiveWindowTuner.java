@@ -200,7 +200,7 @@ final class ReceiveWindowTuner {
     private void ping(ChannelHandlerContext context) {
       pinged = true;
       pingedAt = nanoTime.getAsLong();
-      var ignored = http2.encoder().writePing(context, false, PING, context.newPromise());
+      var _ = http2.encoder().writePing(context, false, PING, context.newPromise());
     }
 
     @Override
@@ -223,7 +223,7 @@ final class ReceiveWindowTuner {
       if (window > 0 && window <= LARGEST / 2 && reserve(window)) {
         if (grown(stream) == 0) {
           Http2Settings frames = new Http2Settings().maxFrameSize(LARGE_FRAME_BYTES);
-          var ignored = http2.encoder().writeSettings(context, frames, context.newPromise());
+          var _ = http2.encoder().writeSettings(context, frames, context.newPromise());
         }
         stream.setProperty(growth, grown(stream) + window);
         windows().incrementWindowSize(stream, window);

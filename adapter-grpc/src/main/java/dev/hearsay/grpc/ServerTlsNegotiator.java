@@ -132,8 +132,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
       SslHandler tls = pipeline.get(SslHandler.class);
       if (tls != null) { // The handler is null if the connection is already closed.
         String host = TlsBinding.host(context.channel().remoteAddress());
-        var ignored =
-            tls.handshakeFuture().addListener(handshake -> report(host, handshake.cause()));
+        var _ = tls.handshakeFuture().addListener(handshake -> report(host, handshake.cause()));
       }
       pipeline.remove(this);
     }

@@ -138,7 +138,7 @@ record TlsContexts(
 
   private static List<Path> clientRoots(TransportSecurity.ClientAuth clientAuth) {
     return switch (clientAuth) {
-      case TransportSecurity.ClientAuth.HashOnly ignored -> List.of();
+      case TransportSecurity.ClientAuth.HashOnly _ -> List.of();
       case TransportSecurity.ClientAuth.Required required -> required.clientRoots();
     };
   }
@@ -152,11 +152,11 @@ record TlsContexts(
         SslContextBuilder.forServer(own.key(), own.chain().toArray(X509Certificate[]::new));
     switch (settings.clientAuth()) {
       // Accept any certificate, because the gossip handshake binds its hash to a verified identity.
-      case TransportSecurity.ClientAuth.HashOnly ignored ->
+      case TransportSecurity.ClientAuth.HashOnly _ ->
           builder
               .clientAuth(ClientAuth.OPTIONAL)
               .trustManager(InsecureTrustManagerFactory.INSTANCE);
-      case TransportSecurity.ClientAuth.Required ignored ->
+      case TransportSecurity.ClientAuth.Required _ ->
           builder.clientAuth(ClientAuth.REQUIRE).trustManager(trustInClients);
     }
     return build(builder, settings, own, library);

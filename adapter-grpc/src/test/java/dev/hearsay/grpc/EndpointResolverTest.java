@@ -95,7 +95,7 @@ class EndpointResolverTest {
     CommStation server = nodes.startedPlaintext();
     CommStation client = nodes.startedPlaintext(settings -> settings.withTimeouts(timeouts));
 
-    try (SilentHosts ignored = new SilentHosts(1, server.endpoint().port())) {
+    try (SilentHosts _ = new SilentHosts(1, server.endpoint().port())) {
       client.comm().dial(LINK, at("two.addresses", server));
       client.recorder().awaitUp(LINK);
     }
@@ -106,7 +106,7 @@ class EndpointResolverTest {
   void repeatedDialsGetPastMoreSilentAddressesThanOneDialHasTimeFor() throws IOException {
     Endpoint server = at("seven.addresses", nodes.startedPlaintext());
 
-    try (SilentHosts ignored = new SilentHosts(6, server.port())) {
+    try (SilentHosts _ = new SilentHosts(6, server.port())) {
       assertThat(impatientPings(server).findFirst())
           .as("each address gets a third")
           .contains(false);

@@ -115,7 +115,7 @@ final class TestNodes implements AutoCloseable {
   /** Returns whether the first ping from {@code client} is answered. */
   static boolean isAnswered(CommStation client, Endpoint server) {
     client.comm().ping(1, server);
-    return client.recorder().await(CommReport.Pinged.class, ignored -> true).answered();
+    return client.recorder().await(CommReport.Pinged.class, _ -> true).answered();
   }
 
   /** Asserts that a dial fails, and returns the reason. */
@@ -128,7 +128,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   static CommReport.Refused awaitRefused(CommStation node) {
-    return node.recorder().await(CommReport.Refused.class, ignored -> true);
+    return node.recorder().await(CommReport.Refused.class, _ -> true);
   }
 
   /** The transport of a station. */

@@ -327,14 +327,14 @@ public final class PrometheusGossipMetrics implements InlineListener {
       case GossipEvent.Verified verified ->
           requireNonNull(verificationDurations.get(verified.lane()))
               .observe(seconds(verified.elapsed()));
-      case GossipEvent.SubscriberFailed ignored -> subscriberFailures.inc();
-      case GossipEvent.SubscriberCutOff ignored -> subscribersCutOff.inc();
+      case GossipEvent.SubscriberFailed _ -> subscriberFailures.inc();
+      case GossipEvent.SubscriberCutOff _ -> subscribersCutOff.inc();
 
-      case GossipEvent.DialStarted ignored -> dials.inc();
-      case GossipEvent.DialFailed ignored -> dialFailures.inc();
-      case GossipEvent.LinkOpened ignored -> links.inc();
-      case GossipEvent.LinkClosed ignored -> links.dec();
-      case GossipEvent.SeedUnavailable ignored -> seedFailures.inc();
+      case GossipEvent.DialStarted _ -> dials.inc();
+      case GossipEvent.DialFailed _ -> dialFailures.inc();
+      case GossipEvent.LinkOpened _ -> links.inc();
+      case GossipEvent.LinkClosed _ -> links.dec();
+      case GossipEvent.SeedUnavailable _ -> seedFailures.inc();
 
       case GossipEvent.MemberAlive member -> members.setAlive(member.peer());
       case GossipEvent.MemberDead member -> {
@@ -342,16 +342,16 @@ public final class PrometheusGossipMetrics implements InlineListener {
         deaths.add(member.cause(), 1);
       }
       case GossipEvent.MemberForgotten member -> members.remove(member.peer());
-      case GossipEvent.DuplicateIdentity ignored -> duplicateIdentities.inc();
-      case GossipEvent.HiddenFromOtherOrgs ignored -> hiddenFromOtherOrgs.set(1);
-      case GossipEvent.IdentityLearned ignored -> identities.inc();
+      case GossipEvent.DuplicateIdentity _ -> duplicateIdentities.inc();
+      case GossipEvent.HiddenFromOtherOrgs _ -> hiddenFromOtherOrgs.set(1);
+      case GossipEvent.IdentityLearned _ -> identities.inc();
       case GossipEvent.IdentityPurged purged -> {
         identities.dec();
         identityPurges.add(purged.cause(), 1);
       }
       case GossipEvent.SignaturesChecked checked ->
           signaturesChecked.inc(Math.max(0, checked.count()));
-      case GossipEvent.SigningFailed ignored -> signingFailures.inc();
+      case GossipEvent.SigningFailed _ -> signingFailures.inc();
 
       case GossipEvent.ChannelConfigured configured -> addSeries(configured.channel());
       case GossipEvent.ChannelLeft left -> removeSeries(left.channel());
@@ -400,12 +400,12 @@ public final class PrometheusGossipMetrics implements InlineListener {
               requireNonNull(privateDataDurations.get(handled.step())),
               handled.channel(),
               handled.elapsed());
-      case GossipEvent.SeedReached ignored -> {}
-      case GossipEvent.SeedRemoved ignored -> {}
-      case GossipEvent.MemberUpdated ignored -> {}
-      case GossipEvent.ChannelConfigRefused ignored -> {}
-      case GossipEvent.ChannelPeerOnline ignored -> {}
-      case GossipEvent.ChannelPeerOffline ignored -> {}
+      case GossipEvent.SeedReached _ -> {}
+      case GossipEvent.SeedRemoved _ -> {}
+      case GossipEvent.MemberUpdated _ -> {}
+      case GossipEvent.ChannelConfigRefused _ -> {}
+      case GossipEvent.ChannelPeerOnline _ -> {}
+      case GossipEvent.ChannelPeerOffline _ -> {}
     }
   }
 
@@ -437,7 +437,7 @@ public final class PrometheusGossipMetrics implements InlineListener {
   private void addSeries(ChannelId id) {
     configuredChannels.compute(
         id,
-        (ignored, ignored2) -> {
+        (_, _) -> {
           String channel = id.toString();
           channelPeers.initLabelValues(channel);
           ledgerHeight.initLabelValues(channel);
@@ -466,7 +466,7 @@ public final class PrometheusGossipMetrics implements InlineListener {
   private void removeSeries(ChannelId id) {
     configuredChannels.computeIfPresent(
         id,
-        (ignored, channel) -> {
+        (_, channel) -> {
           seriesRemovers.forEach(remover -> remover.accept(channel));
           return null;
         });
@@ -487,7 +487,7 @@ public final class PrometheusGossipMetrics implements InlineListener {
   private void ifConfigured(ChannelId id, Consumer<String> update) {
     configuredChannels.computeIfPresent(
         id,
-        (ignored, channel) -> {
+        (_, channel) -> {
           update.accept(channel);
           return channel;
         });

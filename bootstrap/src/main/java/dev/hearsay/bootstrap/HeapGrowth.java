@@ -35,7 +35,7 @@ final class HeapGrowth {
    * that loading the management classes does not delay startup or short commands.
    */
   static void limitSoon() {
-    var ignored = Threads.timer("startup").schedule(() -> limit(), 1, TimeUnit.SECONDS);
+    var _ = Threads.timer("startup").schedule(() -> limit(), 1, TimeUnit.SECONDS);
   }
 
   /** Limits the growth of this JVM's heap from now on. */

@@ -27,7 +27,7 @@ public final class ImageCheck {
       for (String directory : args) {
         Files.delete(Files.createTempFile(Path.of(directory), "check", null));
       }
-      var ignored = SSLContext.getDefault();
+      var _ = SSLContext.getDefault();
       generateKeys();
     } catch (IOException | NoSuchAlgorithmException e) {
       System.err.println("the image does not work: " + e);

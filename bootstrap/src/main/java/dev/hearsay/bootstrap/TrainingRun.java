@@ -59,7 +59,7 @@ public final class TrainingRun {
   public static void main(String[] args) throws IOException, InterruptedException {
     Main.disableGeneratedClasses();
     // This process may run unattended, so make sure that it exits even if something hangs.
-    var ignored =
+    var _ =
         Threads.timer("watchdog")
             .schedule(
                 () -> Runtime.getRuntime().halt(ExitCodes.FAILURE),

@@ -50,7 +50,7 @@ final class HeapGrowthTest {
       long initial = old.getUsageThreshold();
       while (old.getUsageThreshold() == initial) {
         // The array is too large for the young generation.
-        var ignored = new byte[10 << 20];
+        var _ = new byte[10 << 20];
       }
       System.out.println(old.getUsageThreshold() >> 20);
     }

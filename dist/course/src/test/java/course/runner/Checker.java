@@ -70,8 +70,7 @@ final class Checker {
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     SubmissionRules rules = new SubmissionRules(tests, sources);
     // The file manager would complain about comments that are not in UTF-8, which do no harm.
-    try (StandardJavaFileManager files =
-        compiler.getStandardFileManager(ignored -> {}, null, UTF_8)) {
+    try (StandardJavaFileManager files = compiler.getStandardFileManager(_ -> {}, null, UTF_8)) {
       var check = files.getJavaFileObjects(part.sourceIn(tests));
       JavacTask task = (JavacTask) compiler.getTask(null, files, found, options, null, check);
       task.addTaskListener(rules);

@@ -82,7 +82,7 @@ public final class Bus {
         SendCriteria.of(TIMEOUT, 1, 1)
             .matching(peer -> peer.pkiId().equals(question.peer()) && isInstance(peer));
     return node.sendByCriteria(message("question", question.id(), text), toOne)
-        .thenCompose(ignored -> result);
+        .thenCompose(_ -> result);
   }
 
   private void answered(IncomingMessage in, PrivatePayload answer) {

@@ -86,8 +86,7 @@ public final class DeliverCodec {
     ByteString newest = field(NEWEST, ByteString.EMPTY);
     ByteString range =
         switch (request) {
-          case DeliverRequest.NewestHeader ignored ->
-              field(START, newest).concat(field(STOP, newest));
+          case DeliverRequest.NewestHeader _ -> field(START, newest).concat(field(STOP, newest));
           case DeliverRequest.Range blocks ->
               field(START, position(blocks.first())).concat(field(STOP, position(blocks.last())));
         };

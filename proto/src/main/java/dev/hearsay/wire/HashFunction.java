@@ -27,7 +27,7 @@ public final class HashFunction {
     this.name = algorithm.replace("SHA-", "SHA").replace('-', '_');
     this.algorithm = algorithm;
     this.library = library;
-    var ignored = newDigest(); // Throws if the function does not exist.
+    var _ = newDigest(); // Throws if the function does not exist.
   }
 
   /**

@@ -51,7 +51,7 @@ class CodecContractCatchesBrokenCodecsTest {
             switch (decode(envelope)) {
               case Decoded.Value<SignedMessage>(SignedMessage known) ->
                   Envelope.signed(encode(known.message()), envelope.signature());
-              case Decoded.Failed<SignedMessage> ignored -> envelope;
+              case Decoded.Failed<SignedMessage> _ -> envelope;
             });
       }
     }.fails(MessageCodecContract::unknownFieldsSurviveInTheBytesAndDoNotDisturbTheKnownOnes);

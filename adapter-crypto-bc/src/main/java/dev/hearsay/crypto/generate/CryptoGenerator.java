@@ -130,7 +130,7 @@ public final class CryptoGenerator {
         Batch batch = new Batch(files, settings, hosts);
         List<Member> missing = folder.nodes().stream().filter(node -> !exists(node)).toList();
         if (!Files.exists(folder.path())) {
-          var ignored = batch.create(folder, identityKeys(identities)).generate();
+          var _ = batch.create(folder, identityKeys(identities)).generate();
         } else if (!missing.isEmpty()) {
           OrganizationGenerator organization = batch.open(folder, plugins);
           FabricRules.checkRoot(part(folder.certificateOf(CA)), organization.verifier());
@@ -250,7 +250,7 @@ public final class CryptoGenerator {
   }
 
   private Keys keys(SignatureAlgorithm algorithm) {
-    var ignored = libraries.with(algorithm); // Throws if the algorithm fails its test.
+    var _ = libraries.with(algorithm); // Throws if the algorithm fails its test.
     return new Keys(algorithm, algorithm, libraries.generatorFor(algorithm));
   }
 

@@ -134,7 +134,7 @@ public final class BoundedYaml implements Parser {
       case ScalarEvent scalar -> onScalar(scalar);
       case AliasEvent alias -> onAlias(alias.getAlias());
       case CollectionStartEvent start -> onStart(start);
-      case CollectionEndEvent ignored -> onEnd();
+      case CollectionEndEvent _ -> onEnd();
       default -> {}
     }
     return event;

@@ -88,8 +88,7 @@ public final class MspConfigYaml {
     }
     Map<String, Object> nodeOus = map(root.get(NODE_OUS), NODE_OUS, nodeOuKeys);
     boolean enabled = isEnabled(nodeOus.get(ENABLE));
-    Function<String, MspPart> certificates =
-        enabled ? this::certificateOrNone : ignored -> MspPart.NONE;
+    Function<String, MspPart> certificates = enabled ? this::certificateOrNone : _ -> MspPart.NONE;
     Map<Role, Unit> roles = new EnumMap<>(Role.class);
     for (Role role : Role.values()) {
       unit(nodeOus.get(key(role)), NODE_OUS + "." + key(role), certificates)

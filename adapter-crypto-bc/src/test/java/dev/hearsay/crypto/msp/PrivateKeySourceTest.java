@@ -65,7 +65,7 @@ final class PrivateKeySourceTest {
     Member node = peers(KeyAlgorithm.P256).getFirst();
     PrivateKey key = takeKeyOf(node);
 
-    MessageCryptoService service = open(node, ignored -> new PrivateKeySource.Found(key, null));
+    MessageCryptoService service = open(node, _ -> new PrivateKeySource.Found(key, null));
 
     assertThat(service.verify(service.self(), service.sign(MESSAGE), MESSAGE)).isTrue();
   }
@@ -214,7 +214,7 @@ final class PrivateKeySourceTest {
 
   private PrivateKeySource moveKeyOf(Member node) throws GeneralSecurityException {
     PrivateKey key = module.keep(takeKeyOf(node));
-    return ignored -> new PrivateKeySource.Found(key, module);
+    return _ -> new PrivateKeySource.Found(key, module);
   }
 
   /** Reads the key of a node, and deletes its file. */

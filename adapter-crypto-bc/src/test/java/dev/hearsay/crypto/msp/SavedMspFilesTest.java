@@ -88,7 +88,7 @@ final class SavedMspFilesTest {
       assertThatExceptionOfType(CryptoConfigurationException.class)
           .isThrownBy(this::open)
           .withMessageStartingWith(msp.resolve(file) + ": " + form.reason());
-      save(file, ignored -> good);
+      save(file, _ -> good);
     }
   }
 

@@ -82,7 +82,7 @@ class DirectoriesTest {
     Map<String, String> directories = new HashMap<>();
     Map<Document, String> poms = new HashMap<>();
     try (Stream<Path> files =
-        Files.find(Repository.ROOT, 3, (file, ignored) -> file.endsWith("pom.xml"))) {
+        Files.find(Repository.ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
       for (Path file : files.toList()) {
         String directory = Repository.ROOT.relativize(file).getName(0).toString();
         Document pom =

@@ -34,7 +34,7 @@ class ModuleNamesTest {
     XPath xpath = XPathFactory.newInstance().newXPath();
     Map<String, String> names = new TreeMap<>();
     try (Stream<Path> files =
-        Files.find(Repository.ROOT, 3, (file, ignored) -> file.endsWith("pom.xml"))) {
+        Files.find(Repository.ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
       for (Path file : files.toList()) {
         Document pom =
             DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());

@@ -53,7 +53,7 @@ class ModulePathTest {
             .collect(
                 groupingBy(JavaClass::getPackageName, mapping(ModulePathTest::directory, toSet())));
 
-    assertThat(locations).isNotEmpty().allSatisfy((ignored, found) -> assertThat(found).hasSize(1));
+    assertThat(locations).isNotEmpty().allSatisfy((_, found) -> assertThat(found).hasSize(1));
   }
 
   private static String directory(JavaClass type) {

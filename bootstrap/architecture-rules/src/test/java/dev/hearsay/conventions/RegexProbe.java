@@ -75,7 +75,7 @@ final class RegexProbe {
     MeteredText text = new MeteredText(shape, repetitions);
     Matcher matcher = pattern.matcher(text);
     try {
-      var ignored = searches ? matcher.results().count() > 0 : matcher.matches();
+      var _ = searches ? matcher.results().count() > 0 : matcher.matches();
       return Optional.empty();
     } catch (TooManyReads e) {
       return Optional.of("backtracks");

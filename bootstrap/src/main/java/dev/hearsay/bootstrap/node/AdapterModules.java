@@ -250,7 +250,7 @@ final class AdapterModules {
   private Chosen<Function<Closer, Module>> findCrypto(String name) {
     Chosen<Function<Closer, Module>> chosen =
         AdapterCatalog.of(CryptoProvider.class, this::cryptoOf)
-            .or(AdapterNames.DEFAULTS.crypto(), () -> ignored -> bouncyCastle())
+            .or(AdapterNames.DEFAULTS.crypto(), () -> _ -> bouncyCastle())
             .find("hearsay.crypto", name);
     if (!chosen.isBuiltIn() && settings.msp().module() != null) {
       throw new SetupException(

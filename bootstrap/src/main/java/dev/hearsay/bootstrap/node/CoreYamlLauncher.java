@@ -162,7 +162,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
   }
 
   private static void checkFiles(HttpSecurity security) {
-    var ignored = OperationsTls.configurator(security);
+    var _ = OperationsTls.configurator(security);
   }
 
   private static void trust(ChannelConfig channel, NodePorts ports, List<Bytes> tlsRoots) {

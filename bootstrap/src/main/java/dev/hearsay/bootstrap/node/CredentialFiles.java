@@ -113,7 +113,7 @@ final class CredentialFiles {
 
   private static boolean isKeyOf(Path certificate, Path key) {
     try {
-      var ignored = TlsFileReader.certifiedKey(certificate, key);
+      var _ = TlsFileReader.certifiedKey(certificate, key);
       return true;
     } catch (CommException mismatch) {
       return false;

@@ -90,7 +90,7 @@ final class CredentialWatcher implements AutoCloseable {
   /** Starts watching. Call this once the node is running. */
   void start() {
     reportDates();
-    var ignored =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> run(this::poll), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
@@ -133,7 +133,7 @@ final class CredentialWatcher implements AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      var ignored = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+      var _ = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -129,7 +129,7 @@ final class NodeMonitor implements AutoCloseable {
    */
   Optional<AdminServer> serveAdmin(PeerAdministration peer, DataOwnership data) {
     return switch (settings.admin().address()) {
-      case HttpAddress.Off ignored -> Optional.empty();
+      case HttpAddress.Off _ -> Optional.empty();
       case HttpAddress.On(var listen, var key) -> Optional.of(adminServer(listen, key, peer, data));
       case HttpAddress.Default(var listen, var key) -> {
         try {

@@ -213,7 +213,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
             fail(bug);
           }
         };
-    var ignored = thread.scheduleWithFixedDelay(poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+    var _ = thread.scheduleWithFixedDelay(poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     return thread;
   }
 

@@ -62,7 +62,7 @@ final class SigningHealth implements InlineListener, AutoCloseable {
 
   private void scheduleProbe() {
     try {
-      var ignored = thread.schedule(this::probe, probeInterval.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = thread.schedule(this::probe, probeInterval.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
       // The process is shutting down.
     }
@@ -70,7 +70,7 @@ final class SigningHealth implements InlineListener, AutoCloseable {
 
   private void probe() {
     try {
-      var ignored = signer.apply(TEST_MESSAGE);
+      var _ = signer.apply(TEST_MESSAGE);
       LOG.info("the node can sign again");
       failing.set(false);
     } catch (SigningException stillFailing) {

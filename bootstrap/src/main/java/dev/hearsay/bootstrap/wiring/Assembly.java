@@ -33,7 +33,7 @@ public final class Assembly {
     // In its DEVELOPMENT stage, Guice creates singletons on demand and stops at the first one that
     // fails.
     Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, Assembly::strict);
-    var ignored = provide(injector.getProvider(NodeStartup.class));
+    var _ = provide(injector.getProvider(NodeStartup.class));
     return injector;
   }
 

@@ -121,7 +121,7 @@ class DataDirectoryTest {
   void dataOfANodeThatRunsAreLeftToIt() throws IOException {
     Path data = stored(7051, "Org1MSP peer0.old-domain.example");
 
-    try (BlockLog ignored = openLog(data)) {
+    try (BlockLog _ = openLog(data)) {
       assertThat(start(one, 7051)).isEqualTo(shared.resolve("hearsay-7051-2"));
     }
   }

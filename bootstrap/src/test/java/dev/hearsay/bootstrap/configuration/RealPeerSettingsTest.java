@@ -116,8 +116,8 @@ class RealPeerSettingsTest extends ConfigFixture {
     return PeerKeys.all().stream()
         .flatMap(key ->
             (switch (key.fallback()) {
-                  case Duration ignored -> Stream.of("1ns", "1ms", "2000000h");
-                  case Number ignored -> Stream.of("1", "2147483647");
+                  case Duration _ -> Stream.of("1ns", "1ms", "2000000h");
+                  case Number _ -> Stream.of("1", "2147483647");
                   default -> Stream.<String>empty();
                 })
                 .map(value -> arguments(key.variable(), value)));

@@ -44,7 +44,7 @@ record TestPeer(Path directory, PrivateKey key) {
     CountDownLatch alive = new CountDownLatch(1);
     NodeBuilder builder = EmbeddedNode.member("Org1MSP", directory).signer(signer);
     try (EmbeddedNode node = builder.endpoint("localhost:0").start();
-        EmbeddedNode ignored =
+        EmbeddedNode _ =
             EmbeddedNode.member("Org1MSP", directory.resolveSibling("peer1.org1"))
                 .endpoint("localhost:0")
                 .bootstrap(node.endpoint())

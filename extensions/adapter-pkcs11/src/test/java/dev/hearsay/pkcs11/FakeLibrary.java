@@ -155,7 +155,7 @@ final class FakeLibrary implements Cryptoki {
   // ---- the library
 
   private AtomicInteger counter(Call call) {
-    return counts.computeIfAbsent(call, ignored -> new AtomicInteger());
+    return counts.computeIfAbsent(call, _ -> new AtomicInteger());
   }
 
   private void enter(Call call) throws CryptokiException {

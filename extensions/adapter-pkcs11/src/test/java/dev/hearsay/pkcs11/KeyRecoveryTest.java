@@ -231,7 +231,7 @@ final class KeyRecoveryTest {
   @Test
   void libraryIsNotFinalizedWhileACallIsInProgress() {
     TokenKey key = openExclusive(KEY);
-    var ignored = signUntilBlockedIn(Call.SIGN);
+    var _ = signUntilBlockedIn(Call.SIGN);
     library.fail(Call.OPEN_SESSION, DEVICE_ERROR);
 
     assertCannotSign(key);
@@ -242,7 +242,7 @@ final class KeyRecoveryTest {
   void pinIsNotSentAgainWhileALoginIsInProgress() {
     TokenKey key = library.open(KEY);
     library.restartHsm();
-    var ignored = signUntilBlockedIn(Call.LOGIN);
+    var _ = signUntilBlockedIn(Call.LOGIN);
     int logins = library.calls(Call.LOGIN);
 
     assertCannotSign(key);

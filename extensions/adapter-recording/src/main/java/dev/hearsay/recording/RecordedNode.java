@@ -91,7 +91,7 @@ final class RecordedNode implements DrivenNode {
 
   /** Returns whether an input stops the node. The state of a stopped node is empty. */
   static boolean isLast(Input input) {
-    return input instanceof Input.Commanded(long ignored, Input.Command.Stop ignored2);
+    return input instanceof Input.Commanded(long _, Input.Command.Stop _);
   }
 
   /**

@@ -65,7 +65,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
             failure ->
                 LOG.error(
                     "recording {} stopped: the disk failed; the node continues", name, failure));
-    var ignored = writer.offer(RecordingFile.header());
+    var _ = writer.offer(RecordingFile.header());
     writer.start();
     return new Recorder(name, writer);
   }

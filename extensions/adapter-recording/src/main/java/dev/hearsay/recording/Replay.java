@@ -135,7 +135,7 @@ public final class Replay {
             place = "its start";
             repeat(() -> node.start(now), now, result);
           }
-          case Entry.Stepped ignored when inputs >= maxInputs -> {
+          case Entry.Stepped _ when inputs >= maxInputs -> {
             return new Ending.Asked();
           }
           case Entry.Stepped(Input input, Now now, StepResult result) -> step(input, now, result);
@@ -146,8 +146,7 @@ public final class Replay {
             }
             return new Ending.Complete(reason, detail);
           }
-          case Entry.Made ignored ->
-              throw new ReplayMismatchException("another recording begins here");
+          case Entry.Made _ -> throw new ReplayMismatchException("another recording begins here");
         }
       }
       return recording.ending();
@@ -177,7 +176,7 @@ public final class Replay {
   private static String nameOf(Input input) {
     Object named =
         switch (input) {
-          case Input.Commanded(long ignored, Input.Command command) -> command;
+          case Input.Commanded(long _, Input.Command command) -> command;
           case Input.ConnectionJobDone(var result) -> result;
           case Input.MessageSigned(var completed) -> completed;
           default -> input;

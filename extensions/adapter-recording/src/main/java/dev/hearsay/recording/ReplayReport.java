@@ -39,11 +39,11 @@ public record ReplayReport(
   /** Returns whether everything that could be compared matched the recording. */
   public boolean isSame() {
     return switch (ending) {
-      case Ending.Complete ignored -> true;
-      case Ending.Asked ignored -> true;
-      case Ending.Torn ignored -> true;
-      case Ending.Different ignored -> false;
-      case Ending.Damaged ignored -> false;
+      case Ending.Complete _ -> true;
+      case Ending.Asked _ -> true;
+      case Ending.Torn _ -> true;
+      case Ending.Different _ -> false;
+      case Ending.Damaged _ -> false;
     };
   }
 

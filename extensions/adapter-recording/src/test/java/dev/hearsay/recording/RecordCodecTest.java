@@ -44,7 +44,7 @@ class RecordCodecTest {
     List<Class<?>> seen = new ArrayList<>();
     for (Input sample : samples) {
       seen.add(
-          sample instanceof Input.Commanded(long ignored, Input.Command command)
+          sample instanceof Input.Commanded(long _, Input.Command command)
               ? command.getClass()
               : sample.getClass());
     }

@@ -192,7 +192,7 @@ final class Samples {
             (Class<?>) generic.getRawType(), own instanceof TypeVariable ? argument : own);
       }
       case WildcardType wild -> of(wild.getUpperBounds()[0], argument);
-      case TypeVariable<?> ignored -> of(argument);
+      case TypeVariable<?> _ -> of(argument);
       default -> throw new AssertionError("no samples of " + type);
     };
   }

@@ -131,7 +131,7 @@ final class Session {
 
   static String describe(Exception failure) {
     return switch (failure) {
-      case EOFException ignored -> "the other side closed the connection";
+      case EOFException _ -> "the other side closed the connection";
       case UnknownHostException unknown ->
           FailureText.oneLine("unknown host " + unknown.getMessage());
       default -> FailureText.oneLine(FailureText.rootCause(failure));

@@ -36,7 +36,7 @@ class ChannelServerTest {
 
   @Test
   void fileOfARunningServerIsKept() throws IOException {
-    try (Server ignored = Server.bind(address)) {
+    try (Server _ = Server.bind(address)) {
       assertThatIOException().isThrownBy(() -> Server.bind(address));
 
       SocketChannel.open(address).close();

@@ -43,7 +43,7 @@ class SilentAddressTest {
               null,
               values -> values.openTimeout = Duration.ofMillis(2_500));
 
-      try (AutoCloseable ignored =
+      try (AutoCloseable _ =
           isFrozen
               ? new ServerSocket(named.port(), 50, lookUp("")[0])
               : new SilentHosts(2, named.port())) {

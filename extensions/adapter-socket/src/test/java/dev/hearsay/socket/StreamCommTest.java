@@ -71,7 +71,7 @@ class StreamCommTest {
 
     assertThat(endOf(server).cause()).isEqualTo(LinkEnd.GARBAGE);
     assertThat(server.recorder().envelopes(FIRST_INBOUND)).isEmpty();
-    assertThat(client.read(ignored -> {}, ignored -> {}))
+    assertThat(client.read(_ -> {}, _ -> {}))
         .isEqualTo(new Frame.Abort("the other side sent too many unrequested messages"));
   }
 
@@ -81,7 +81,7 @@ class StreamCommTest {
 
     server.writeAll(FIRST_INBOUND, List.of(envelope(10)));
 
-    assertThat(client.read(ignored -> {}, ignored -> {})).isInstanceOf(Frame.Message.class);
+    assertThat(client.read(_ -> {}, _ -> {})).isInstanceOf(Frame.Message.class);
   }
 
   @Test
@@ -138,7 +138,7 @@ class StreamCommTest {
   @Test
   void dialThatBlocksIsInterrupted() {
     StreamTransport blocking =
-        TestNodes.dialing(ignored -> {
+        TestNodes.dialing(_ -> {
           try {
             new CountDownLatch(1).await();
           } catch (InterruptedException expected) {
@@ -160,7 +160,7 @@ class StreamCommTest {
     CommStation limited = nodes.start(values -> values.silenceTimeout = Duration.ofSeconds(2));
     FrameStream client = new FrameStream(nodes.openLink(limited));
 
-    assertThat(client.read(ignored -> {}, ignored -> {})).isEqualTo(Signal.KEEPALIVE);
+    assertThat(client.read(_ -> {}, _ -> {})).isEqualTo(Signal.KEEPALIVE);
     assertThat(endOf(limited))
         .isEqualTo(new CommReport.Down(FIRST_INBOUND, LinkEnd.FAILED, "timeout after 2000 ms"));
   }
@@ -174,7 +174,7 @@ class StreamCommTest {
 
     socket.getOutputStream().write(Bytes.hex("4d00000008000000").toArray());
     for (int i = 0; i < 5; i++) {
-      assertThat(client.read(ignored -> {}, ignored -> {})).isEqualTo(Signal.KEEPALIVE);
+      assertThat(client.read(_ -> {}, _ -> {})).isEqualTo(Signal.KEEPALIVE);
       socket.getOutputStream().write(0);
     }
     limited.comm().request(FIRST_INBOUND, 1);

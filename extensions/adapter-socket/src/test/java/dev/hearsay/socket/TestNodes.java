@@ -86,7 +86,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   static CommReport.Refused awaitRefused(CommStation server) {
-    return server.recorder().await(CommReport.Refused.class, ignored -> true);
+    return server.recorder().await(CommReport.Refused.class, _ -> true);
   }
 
   @Override

@@ -76,7 +76,7 @@ final class WebSocketChannel implements ByteChannel {
         .pipeline()
         .addLast(handlers.toArray(ChannelHandler[]::new))
         .addLast(opened.new Receiver());
-    var ignored = THREADS.register(channel);
+    var _ = THREADS.register(channel);
     return opened;
   }
 
@@ -159,7 +159,7 @@ final class WebSocketChannel implements ByteChannel {
   public void close() {
     ChannelHandlerContext first = channel.pipeline().firstContext();
     if (first != null) {
-      var ignored = first.close(); // Closing from the first context skips all handlers.
+      var _ = first.close(); // Closing from the first context skips all handlers.
     }
   }
 

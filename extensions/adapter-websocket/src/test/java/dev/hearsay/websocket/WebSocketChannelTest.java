@@ -197,6 +197,6 @@ class WebSocketChannelTest {
   }
 
   private CommReport.Refused awaitRefused() {
-    return recorder.await(CommReport.Refused.class, ignored -> true);
+    return recorder.await(CommReport.Refused.class, _ -> true);
   }
 }

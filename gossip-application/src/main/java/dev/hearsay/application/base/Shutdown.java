@@ -51,8 +51,7 @@ public final class Shutdown {
   public void runInBackground() {
     if (hasBegun.compareAndSet(false, true)) {
       try {
-        var ignored =
-            CompletableFuture.runAsync(this::release, task -> Threads.start("shutdown", task));
+        var _ = CompletableFuture.runAsync(this::release, task -> Threads.start("shutdown", task));
       } catch (OutOfMemoryError noThread) {
         hasBegun.set(false); // The next caller releases the resources.
         throw noThread;

@@ -73,7 +73,7 @@ final class CommandHandler {
         channels.listInServiceDiscovery(listed, now);
         channels.whenAllSigned(() -> outputs.done(ticket), now);
       }
-      case Command.CountQueued ignored ->
+      case Command.CountQueued _ ->
           outputs.reply(ticket, new Reply.Queued(connections.queuedMessages()));
     }
   }

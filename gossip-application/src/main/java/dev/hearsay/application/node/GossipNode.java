@@ -177,7 +177,7 @@ public final class GossipNode implements DrivenNode {
       case Input.SubscriberDue(long subscription) ->
           components.subscribers.due(subscription, components.channels::awaitedBlock);
       case Input.PushDue(var buffer) -> components.push.due(buffer, now);
-      case Input.StopDue ignored -> stop.stopNow(now);
+      case Input.StopDue _ -> stop.stopNow(now);
     }
   }
 

@@ -97,7 +97,7 @@ final class LeaveChannel {
   void endTrustUnlessJoined(ChannelId channel, Now now) {
     order.runNext(
         channel,
-        ignored -> {
+        _ -> {
           if (!channels.isJoined(channel)) {
             order.pause(channel);
             trust.forget(channel);

@@ -48,34 +48,34 @@ final class MessageRouter implements ConnectionListener {
       return;
     }
     switch (message.content()) {
-      case Content.AliveMessage ignored -> components.discovery.receive(message, now);
-      case Content.MembershipRequest ignored -> components.discovery.receive(message, now);
-      case Content.MembershipResponse ignored -> components.discovery.receive(message, now);
+      case Content.AliveMessage _ -> components.discovery.receive(message, now);
+      case Content.MembershipRequest _ -> components.discovery.receive(message, now);
+      case Content.MembershipResponse _ -> components.discovery.receive(message, now);
       case Content.Pull pull when pull.type() == PullType.IDENTITY ->
           components.certStore.receive(message, now);
-      case Content.Pull ignored -> components.channels.receive(message, now);
-      case Content.DataMessage ignored -> components.channels.receive(message, now);
-      case Content.StateInfo ignored -> components.channels.receive(message, now);
-      case Content.StateInfoSnapshot ignored -> components.channels.receive(message, now);
-      case Content.StateInfoPullRequest ignored -> components.channels.receive(message, now);
-      case Content.LeadershipMessage ignored -> components.channels.receive(message, now);
-      case Content.RemoteStateRequest ignored -> receiveStateTransfer(subscribers, message, now);
+      case Content.Pull _ -> components.channels.receive(message, now);
+      case Content.DataMessage _ -> components.channels.receive(message, now);
+      case Content.StateInfo _ -> components.channels.receive(message, now);
+      case Content.StateInfoSnapshot _ -> components.channels.receive(message, now);
+      case Content.StateInfoPullRequest _ -> components.channels.receive(message, now);
+      case Content.LeadershipMessage _ -> components.channels.receive(message, now);
+      case Content.RemoteStateRequest _ -> receiveStateTransfer(subscribers, message, now);
       case Content.RemoteStateResponse response -> {
         if (!components.blockFetches.receive(message, response)) {
           receiveStateTransfer(subscribers, message, now);
         }
       }
-      case Content.PrivateDataMessage ignored ->
+      case Content.PrivateDataMessage _ ->
           components.negativeAnswers.receivePrivateData(message, now);
-      case Content.RemotePrivateDataRequest ignored ->
+      case Content.RemotePrivateDataRequest _ ->
           components.negativeAnswers.receivePrivateData(message, now);
-      case Content.RemotePrivateDataResponse ignored ->
+      case Content.RemotePrivateDataResponse _ ->
           components.negativeAnswers.receivePrivateData(message, now);
-      case Content.PeerIdentityMessage ignored -> reject(Rejection.UNEXPECTED_ELEMENT, message);
+      case Content.PeerIdentityMessage _ -> reject(Rejection.UNEXPECTED_ELEMENT, message);
       // The connection layer handles these itself.
-      case Content.ConnEstablish ignored -> {}
-      case Content.Acknowledgement ignored -> {}
-      case Content.Empty ignored -> {}
+      case Content.ConnEstablish _ -> {}
+      case Content.Acknowledgement _ -> {}
+      case Content.Empty _ -> {}
     }
   }
 

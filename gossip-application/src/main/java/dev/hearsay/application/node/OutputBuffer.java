@@ -22,7 +22,7 @@ final class OutputBuffer implements Consumer<Output> {
 
   @Override
   public void accept(Output output) {
-    if (!(output instanceof Output.Replied(long ticket, Reply ignored) && ticket == 0)) {
+    if (!(output instanceof Output.Replied(long ticket, Reply _) && ticket == 0)) {
       buffered.add(output);
     }
   }

@@ -36,7 +36,7 @@ final class PeerCommands {
   void handle(long ticket, Command.OfPeer command, Now now) {
     switch (command) {
       case Command.OrdererDelivers(var channel) -> ordererDelivers(ticket, channel);
-      case Command.StandBy ignored -> standBy(ticket);
+      case Command.StandBy _ -> standBy(ticket);
       case Command.WatchLeader(var channel, var leader) -> leaders.watch(ticket, channel, leader);
       case Command.InspectSupply block -> outputs.reply(ticket, supplyOf(block, now));
       case Command.FetchBlocks fetch -> blockFetches.send(ticket, fetch, now);

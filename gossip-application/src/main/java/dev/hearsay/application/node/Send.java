@@ -50,7 +50,7 @@ final class Send {
     stop.sentData(now);
     ChannelId channel = message.among();
     if (channel.isNone()) {
-      acknowledgedSends.begin(ticket, message, ignored -> true, now);
+      acknowledgedSends.begin(ticket, message, _ -> true, now);
     } else if (channels.isJoined(channel)) {
       acknowledgedSends.begin(ticket, message, peersOf(channel)::contains, now);
     } else {

@@ -138,8 +138,8 @@ final class Stop {
   void receive(Input input, Now now) {
     switch (input) {
       case Input.LinkDown down -> finishing.remove(down.link());
-      case Input.StopDue ignored -> stopNow(now);
-      case Input.Commanded(long ignored, Command.Stop(Duration timeout)) when timeout.isZero() ->
+      case Input.StopDue _ -> stopNow(now);
+      case Input.Commanded(long _, Command.Stop(Duration timeout)) when timeout.isZero() ->
           stopNow(now);
       default -> {}
     }

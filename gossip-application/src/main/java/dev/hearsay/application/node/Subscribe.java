@@ -42,8 +42,7 @@ final class Subscribe {
     ChannelId channel = command.interest().channel();
     subscribers.add(subscription, command.interest(), now);
 
-    Consumer<Now> reportPast =
-        ignored -> subscribers.skip(subscription, channels.pastBlocks(channel));
+    Consumer<Now> reportPast = _ -> subscribers.skip(subscription, channels.pastBlocks(channel));
     if (channels.isJoined(channel)) {
       reportPast.accept(now);
     } else {

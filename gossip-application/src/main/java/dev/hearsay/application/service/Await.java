@@ -94,7 +94,7 @@ public final class Await {
               "only %s of %s peers in channel %s report a ledger height above %s"
                   .formatted(found, peers, channel, Long.toUnsignedString(number)));
         }
-        var ignored = announcements.poll(Duration.ofNanos(Math.min(remaining, RECHECK_NANOS)));
+        var _ = announcements.poll(Duration.ofNanos(Math.min(remaining, RECHECK_NANOS)));
       }
     }
   }

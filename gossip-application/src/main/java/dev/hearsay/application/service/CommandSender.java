@@ -117,7 +117,7 @@ public final class CommandSender {
     Pending pending = waiting.remove(ticket);
     if (pending != null) {
       pending.onEnd().run();
-      var ignored = pending.stage().completeAsync(() -> orThrow(reply), dependents);
+      var _ = pending.stage().completeAsync(() -> orThrow(reply), dependents);
     }
   }
 

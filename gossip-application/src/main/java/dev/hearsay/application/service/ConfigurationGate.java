@@ -89,7 +89,7 @@ final class ConfigurationGate {
   void tellNode() {
     Pending current = pending;
     long limit = current == null ? BlockNumbers.HIGHEST : current.sharedBelow();
-    var ignored = node.request(new Command.ShareBelow(channel, limit));
+    var _ = node.request(new Command.ShareBelow(channel, limit));
   }
 
   private boolean isInEffect(long sequence) {

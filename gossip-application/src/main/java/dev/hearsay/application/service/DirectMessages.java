@@ -95,7 +95,7 @@ final class DirectMessages {
 
   CompletionStage<Void> acknowledge(ReceivedMessage message, String error) {
     if (!error.isEmpty()) {
-      var ignored = encode("error", GossipMessage.of(new Content.Acknowledgement(error)));
+      var _ = encode("error", GossipMessage.of(new Content.Acknowledgement(error)));
     }
     return commands.execute(new Command.Acknowledge(message, error));
   }

@@ -65,7 +65,7 @@ public final class EventListeners implements GossipMetrics {
     void dropBacklog() {
       if (isDroppingBacklog.compareAndSet(false, true)) {
         try {
-          var ignored = queue.dropBacklog().thenRun(() -> returned.complete(null));
+          var _ = queue.dropBacklog().thenRun(() -> returned.complete(null));
         } finally {
           backlogGone.complete(null);
         }

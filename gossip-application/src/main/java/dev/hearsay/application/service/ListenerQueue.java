@@ -108,7 +108,7 @@ final class ListenerQueue implements GossipMetrics {
       while (!isClosed) {
         try {
           deliverBatch(reports.take(), awaitView);
-        } catch (InterruptedException ignored) {
+        } catch (InterruptedException _) {
           // The listener left the interrupt flag set, or the queue has been closed.
         }
       }
@@ -178,6 +178,6 @@ final class ListenerQueue implements GossipMetrics {
   void close() {
     isClosed = true;
     reports.clear();
-    reports.add(ignored -> {});
+    reports.add(_ -> {});
   }
 }

@@ -239,7 +239,7 @@ final class LogWriter {
 
   private void require(RequiredBlocks blocks) {
     required = blocks;
-    var ignored = node.request(new Command.RequireEveryBlock(channel, blocks));
+    var _ = node.request(new Command.RequireEveryBlock(channel, blocks));
   }
 
   /** Returns a block's number, or that of its configuration if the store lacks the latter. */
@@ -287,7 +287,7 @@ final class LogWriter {
     hasUnsavedPosition = true;
     try {
       savePosition();
-    } catch (RuntimeException ignored) {
+    } catch (RuntimeException _) {
       // The next call of storeArrived tries again, and reports the store instead of the consumer.
     }
   }

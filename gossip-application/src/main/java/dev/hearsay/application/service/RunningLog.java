@@ -100,7 +100,7 @@ final class RunningLog implements ChannelLog {
     } finally {
       CompletableFuture<Void> lastConsumer = stopConsumers();
       news.close();
-      var ignored = lastConsumer.whenComplete((done, failure) -> finish());
+      var _ = lastConsumer.whenComplete((done, failure) -> finish());
     }
   }
 
@@ -258,7 +258,7 @@ final class RunningLog implements ChannelLog {
       return;
     }
     EventListeners.warnOfAbandonedCallback(EventListeners.CALLBACK_TIMEOUT);
-    var ignored = consumed.completeAsync(() -> null, node.consumers); // The store may hang too.
+    var _ = consumed.completeAsync(() -> null, node.consumers); // The store may hang too.
     Deadline.after(EventListeners.CALLBACK_TIMEOUT).awaitDone(released);
   }
 
@@ -273,7 +273,7 @@ final class RunningLog implements ChannelLog {
     } finally {
       CompletionStage<Void> leaving =
           shouldLeave ? node.leaveChan(channel) : CompletableFuture.completedStage(null);
-      var ignored = leaving.whenComplete((done, failure) -> release());
+      var _ = leaving.whenComplete((done, failure) -> release());
     }
   }
 

@@ -486,7 +486,7 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   private Shutdown newShutdown() {
     CompletableFuture<Void> closing = new CompletableFuture<>();
-    var ignored =
+    var _ =
         closing.whenComplete((done, failure) ->
             Optional.ofNullable(loopFailure)
                 .or(() -> Optional.ofNullable(failure))

@@ -67,7 +67,7 @@ final class SubscriptionQueues {
         filter,
         Command.Subscribe::new,
         (output, queue, receipts) -> {
-          if (output instanceof Output.Delivered(long ignored, ChannelMessage message)) {
+          if (output instanceof Output.Delivered(long _, ChannelMessage message)) {
             queue.put(message, receipt(receipts, message));
           }
         });
@@ -82,14 +82,14 @@ final class SubscriptionQueues {
   }
 
   private static ChainNews news(Output output, ReadReceipts receipts) {
-    if (output instanceof Output.OfBlocks(long ignored, var channel, var event)) {
+    if (output instanceof Output.OfBlocks(long _, var channel, var event)) {
       return switch (event) {
         case BlockEvent.Skipped(BlockRange(long from, long to)) -> new ChainNews.GivenUp(from, to);
         case BlockEvent.Withdrawn(BlockRange(long from, long to)) ->
             new ChainNews.Withdrawn(from, to);
       };
     }
-    if (output instanceof Output.Delivered(long ignored, ChannelMessage message)
+    if (output instanceof Output.Delivered(long _, ChannelMessage message)
         && message.content() instanceof Content.DataMessage(Content.Payload payload)) {
       return new ChainNews.Delivered(
           new ReorderBuffer.Item(payload.number(), payload.block(), receipt(receipts, message)));
@@ -124,7 +124,7 @@ final class SubscriptionQueues {
 
   private Converter<IncomingMessage> passedThrough() {
     return (output, queue, receipts) -> {
-      if (output instanceof Output.PassedThrough(long ignored, ReceivedMessage message)) {
+      if (output instanceof Output.PassedThrough(long _, ReceivedMessage message)) {
         Runnable receipt = receipts.receipt(false, message.signed().weight());
         queue.put(new IncomingMessage(message, answers), receipt);
       }

@@ -104,7 +104,7 @@ class CallOrderTest {
 
   @Test
   void channelThatIsBeingJoinedHasNoPeers() {
-    var ignored = alice.joinChan(config(SLOW));
+    var _ = alice.joinChan(config(SLOW));
 
     assertThat(alice.peersOfChannel(CHANNEL)).isEmpty();
   }
@@ -122,7 +122,7 @@ class CallOrderTest {
 
   @Test
   void subscriberLearnsOfTheHeightThatWasReportedBeforeIt() throws InterruptedException {
-    var ignored = List.of(alice.joinChan(config(SLOW)), alice.updateLedgerHeight(5, CHANNEL));
+    var _ = List.of(alice.joinChan(config(SLOW)), alice.updateLedgerHeight(5, CHANNEL));
     try (Subscription<ChainNews> blocks = alice.acceptChain(CHANNEL)) {
       gate.complete(null);
 
@@ -138,7 +138,7 @@ class CallOrderTest {
     done(guest.connect(new Seed.Anchor(RunningNodes.external("alice"), ORG)));
     awaitUntil(() -> alice.peersOfChannel(CHANNEL).size() == 1);
 
-    var ignored = alice.joinChan(config(SLOW));
+    var _ = alice.joinChan(config(SLOW));
     var sent = alice.sendByCriteria(nodes.block(1), SendCriteria.of(TIMEOUT, 1, 1).in(CHANNEL));
     gate.complete(null);
 
@@ -147,7 +147,7 @@ class CallOrderTest {
 
   @Test
   void tooManyCommandsBehindAJoinAreRejected() {
-    var ignored = alice.joinChan(config(SLOW));
+    var _ = alice.joinChan(config(SLOW));
     List<CompletionStage<Void>> stages =
         IntStream.rangeClosed(0, ServiceSettings.defaults().maxWaitingPublishers())
             .mapToObj(height -> alice.updateLedgerHeight(height, CHANNEL))

@@ -123,7 +123,7 @@ class CarelessApplicationTest {
 
   /** Adds the objects that only a received message provides to the targets. */
   private void obtainMessages(RunningNode alice, RunningNode bob) throws InterruptedException {
-    var ignored = alice.leaveChan(CarelessArguments.PLAYGROUND);
+    var _ = alice.leaveChan(CarelessArguments.PLAYGROUND);
     done(alice.joinChan(CarelessArguments.playground(0)));
     done(bob.joinChan(CarelessArguments.playground(0)));
     awaitUntil(() -> bob.peersOfChannel(CarelessArguments.PLAYGROUND).size() == 1);
@@ -139,7 +139,7 @@ class CarelessApplicationTest {
   /** Sends messages that reach the careless subscriptions and ledgers. */
   private static void provokeCallbacks(
       RunningNode alice, RunningNode bob, CarelessArguments arguments, long round) {
-    var ignored = bob.gossip(arguments.block(1_000 + round));
+    var _ = bob.gossip(arguments.block(1_000 + round));
     for (Content content : List.of(PRIVATE_DATA, new Content.RemoteStateRequest(20, 22))) {
       done(bob.send(CarelessArguments.inPlayground(content), addressOf(alice)));
     }

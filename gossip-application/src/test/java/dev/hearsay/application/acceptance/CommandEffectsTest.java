@@ -166,7 +166,7 @@ class CommandEffectsTest {
   }
 
   private void updateChaincodes(int round) {
-    var ignored = node.updateLedgerHeight(round, CHANNEL);
+    var _ = node.updateLedgerHeight(round, CHANNEL);
     var earlier = node.updateChaincodes(chaincodes(-round), CHANNEL);
     done(node.updateChaincodes(chaincodes(round), CHANNEL));
 
@@ -197,7 +197,7 @@ class CommandEffectsTest {
 
   private void joinChan(int round) {
     if (round % 2 == 0) {
-      var ignored = node.leaveChan(CHANNEL);
+      var _ = node.leaveChan(CHANNEL);
     }
     done(node.joinChan(config(round)));
 
@@ -206,7 +206,7 @@ class CommandEffectsTest {
   }
 
   private void leaveChan(int round) {
-    var ignored = node.joinChan(config(round));
+    var _ = node.joinChan(config(round));
     done(node.leaveChan(CHANNEL));
 
     assertThatThrownBy(() -> node.peersOfChannel(CHANNEL))

@@ -147,7 +147,7 @@ class RevocationDuringCheckTest {
         nodes.start("fourth");
         nodes.joinChannel();
         holds = Content.Pull.class::isInstance;
-        var ignored = peer.gossip(nodes.block(1, 2 << 20));
+        var _ = peer.gossip(nodes.block(1, 2 << 20));
       }
       case BLOCK -> {
         holds = Content.DataMessage.class::isInstance;

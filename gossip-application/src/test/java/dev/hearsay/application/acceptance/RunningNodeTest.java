@@ -158,7 +158,7 @@ class RunningNodeTest {
   void commandsFailAfterABugEndedTheNode() {
     RunningNode carol =
         nodes.node("carol").ports(throwingWhenItDials(new AssertionError("planted"))).start();
-    var ignored = carol.connect(new Seed.Bootstrap(internal("alice")));
+    var _ = carol.connect(new Seed.Bootstrap(internal("alice")));
     awaitUntil(() -> carol.termination().toCompletableFuture().isDone());
 
     List<CompletionStage<?>> late =

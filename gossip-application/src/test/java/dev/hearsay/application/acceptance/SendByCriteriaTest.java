@@ -117,7 +117,7 @@ class SendByCriteriaTest {
   private static void answer(GossipService peer, String error) {
     subscribe(peer)
         .consume(message -> {
-          var ignored = message.acknowledge(error);
+          var _ = message.acknowledge(error);
         });
   }
 

@@ -267,7 +267,7 @@ class ServiceMessagesTest {
   void missingAcknowledgementFailsAfterTheTimeout() {
     SendCriteria shortTimeout = SendCriteria.of(SHORT, 1, 1).in(CHANNEL);
 
-    try (var ignored = bob.acceptPassThrough(saying(Content.PrivateDataMessage.class))) {
+    try (var _ = bob.acceptPassThrough(saying(Content.PrivateDataMessage.class))) {
       assertThatThrownBy(() -> done(alice.sendByCriteria(ofChannel(PRIVATE_DATA), shortTimeout)))
           .isInstanceOf(NotEnoughAcksException.class)
           .hasMessageContaining("timed out");

@@ -71,7 +71,7 @@ class StartAndCloseTest {
     RunningNode bob = nodes.start("bob");
     nodes.joinChannel();
     Subscription<ChannelMessage> blocks = bob.accept(MessageFilter.blocksOf(CHANNEL));
-    var ignored =
+    var _ =
         List.of(
             alice.joinChan(config(2)), alice.gossip(nodes.block(1)), alice.gossip(nodes.block(2)));
 
@@ -112,7 +112,7 @@ class StartAndCloseTest {
         alice
             .joinChan(config(ChannelId.of("other"), 1, new OrgId("Org2MSP")))
             .toCompletableFuture();
-    var ignored =
+    var _ =
         List.of(
             first.whenComplete((done, failure) -> second.join()),
             second.whenComplete((done, failure) -> first.join()));

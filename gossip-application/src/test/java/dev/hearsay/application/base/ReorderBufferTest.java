@@ -108,17 +108,17 @@ class ReorderBufferTest {
   void rangeIsNotSkippedIfTheLedgerRefuses() {
     put(3);
     buffer.giveUp(1, 3);
-    assertThat(buffer.poll(ignored -> false)).isEmpty();
+    assertThat(buffer.poll(_ -> false)).isEmpty();
 
     put(1);
 
-    assertThat(buffer.poll(ignored -> false).map(Item::number)).contains(1L);
+    assertThat(buffer.poll(_ -> false).map(Item::number)).contains(1L);
   }
 
   @Test
   void discardedBlockIsGivenUpButCanBeReplaced() {
     put(1);
-    buffer.discard(buffer.poll(ignored -> true).orElseThrow(), 1);
+    buffer.discard(buffer.poll(_ -> true).orElseThrow(), 1);
     assertThat(doneAtOnce).containsExactly(1L);
     assertThat(buffer.isNextGivenUp()).isTrue();
 
@@ -142,12 +142,12 @@ class ReorderBufferTest {
   void numbersAreUnsigned() {
     ReorderBuffer high = new ReorderBuffer(Long.MAX_VALUE);
     high.put(new Item(Long.MIN_VALUE, Bytes.EMPTY, () -> {}));
-    assertThat(high.poll(ignored -> true)).isEmpty();
+    assertThat(high.poll(_ -> true)).isEmpty();
 
     high.put(new Item(Long.MAX_VALUE, Bytes.EMPTY, () -> {}));
 
-    assertThat(high.poll(ignored -> true)).isPresent();
-    assertThat(high.poll(ignored -> true)).isPresent();
+    assertThat(high.poll(_ -> true)).isPresent();
+    assertThat(high.poll(_ -> true)).isPresent();
   }
 
   @ParameterizedTest
@@ -173,9 +173,7 @@ class ReorderBufferTest {
 
   private List<Long> drain() {
     List<Long> out = new ArrayList<>();
-    for (var next = buffer.poll(ignored -> true);
-        next.isPresent();
-        next = buffer.poll(item -> true)) {
+    for (var next = buffer.poll(_ -> true); next.isPresent(); next = buffer.poll(item -> true)) {
       out.add(next.get().number());
     }
     return out;

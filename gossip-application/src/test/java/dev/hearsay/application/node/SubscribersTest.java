@@ -340,7 +340,7 @@ class SubscribersTest {
     ConnectionInfo sender =
         new ConnectionInfo(
             LinkId.inbound(1), identity(from), Envelope.unsigned(Bytes.EMPTY), "10.0.0.1:5");
-    var ignored = passThrough.offer(new ReceivedMessage(stateInfo().signed(), sender));
+    var _ = passThrough.offer(new ReceivedMessage(stateInfo().signed(), sender));
   }
 
   private void deliverBlocks(int count) {

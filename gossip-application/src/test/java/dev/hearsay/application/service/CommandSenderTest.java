@@ -35,7 +35,7 @@ class CommandSenderTest {
   @Test
   void actionRunsBeforeTheNextReplyIsHandled() {
     AtomicBoolean hasRun = new AtomicBoolean();
-    var ignored = commands.request(COMMAND, () -> hasRun.set(true));
+    var _ = commands.request(COMMAND, () -> hasRun.set(true));
     assertThat(hasRun).isFalse();
 
     commands.replied(((Input.Commanded) inbox.getFirst()).ticket(), new Reply.Done());

@@ -236,21 +236,21 @@ final class GossipChannel implements ChannelAudience {
     ConnectionInfo from = message.from();
     switch (message.content()) {
       case StateInfo info -> receive(message.signed(), info, from.peer().pkiId(), now);
-      case Content.StateInfoPullRequest ignored ->
+      case Content.StateInfoPullRequest _ ->
           responder.answer(from, message.signed().message().nonce(), now);
       case Content.StateInfoSnapshot snapshot -> receive(message, snapshot, now);
       // After this node has left the channel, it handles only the StateInfo messages above.
-      case Content ignored when hasLeft() -> rejectAfterLeaving(message);
-      case Content.DataMessage ignored ->
+      case Content _ when hasLeft() -> rejectAfterLeaving(message);
+      case Content.DataMessage _ ->
           blocks.receivePushed(message, node.isOwn(from.peer().org()), now);
-      case Content.Pull ignored -> {
+      case Content.Pull _ -> {
         if (admitPull(message)) {
           blocks.receivePull(message, now);
         }
       }
-      case Content.RemoteStateRequest ignored ->
+      case Content.RemoteStateRequest _ ->
           blocks.receiveStateTransfer(message, node.isOwn(from.peer().org()), now);
-      case Content.RemoteStateResponse ignored ->
+      case Content.RemoteStateResponse _ ->
           blocks.receiveStateTransfer(message, node.isOwn(from.peer().org()), now);
       case Content.LeadershipMessage content -> leadership.receive(message, content, now);
       default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a channel message");

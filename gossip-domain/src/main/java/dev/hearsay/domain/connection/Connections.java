@@ -361,13 +361,13 @@ public final class Connections {
       case Link.State.Open open -> receivedFrom(link, open.connection(), message, bytes, now);
       case Link.State.Closing(var connection, boolean reading) when reading ->
           receivedFrom(link, connection, message, bytes, now);
-      case Link.State.Closing(var connection, var ignored) ->
+      case Link.State.Closing(var connection, var _) ->
           rejectLate(connection.peer().pkiId().toString());
-      case Link.State.Discarded ignored -> rejectLate(link.address());
+      case Link.State.Discarded _ -> rejectLate(link.address());
       // The node does not request messages in these states, so the transport does not deliver any.
-      case Link.State.Dialing ignored -> {}
-      case Link.State.VerifyingHandshake ignored -> {}
-      case Link.State.HandshakeDecided ignored -> {}
+      case Link.State.Dialing _ -> {}
+      case Link.State.VerifyingHandshake _ -> {}
+      case Link.State.HandshakeDecided _ -> {}
     }
   }
 
@@ -396,13 +396,13 @@ public final class Connections {
   /** Matches an acknowledgment to its message, and passes other messages to the listener. */
   private void handle(ReceivedMessage message, Now now) {
     switch (message.content()) {
-      case Content.ConnEstablish ignored -> {}
-      case Content.Empty ignored -> {}
+      case Content.ConnEstablish _ -> {}
+      case Content.Empty _ -> {}
       case Content.Acknowledgement ack -> {
         PkiId peer = message.from().peer().pkiId();
         acks.complete(message.signed().message().nonce(), peer, ack.error(), now);
       }
-      case Content ignored -> context.listener().received(message, now);
+      case Content _ -> context.listener().received(message, now);
     }
   }
 

@@ -214,8 +214,8 @@ final class Dialer {
     peer.dialSucceeded();
     peer.setRedialWhenClosed(false);
     switch (peer.dialState()) {
-      case DialState.Idle ignored -> {}
-      case DialState.BackingOff ignored -> peer.setDialState(new DialState.Idle());
+      case DialState.Idle _ -> {}
+      case DialState.BackingOff _ -> peer.setDialState(new DialState.Idle());
       case DialState.Dialing(Purpose.Connect dial) -> {
         if (queue.withdraw(dial)) {
           peer.setDialState(new DialState.Idle());

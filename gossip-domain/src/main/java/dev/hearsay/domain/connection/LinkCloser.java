@@ -88,7 +88,7 @@ final class LinkCloser {
       Link link, boolean answered, Rejection reason, String detail, Now now) {
     context.links().remove(link);
     switch (link.purpose()) {
-      case Purpose.Inbound ignored -> {}
+      case Purpose.Inbound _ -> {}
       case Purpose.Connect dial -> dialer.failed(dial, answered, reason.explained(detail), now);
       case Purpose.Identify dial -> probes.identifyFailed(dial, reason, detail, now);
     }
@@ -180,21 +180,21 @@ final class LinkCloser {
             .ifPresent(reason -> context.countRejection(reason, open.peerId().toString(), detail));
         closed(link, open.connection(), cause, textOf(cause, detail), now);
       }
-      case Link.State.Closing(var connection, var ignored) ->
+      case Link.State.Closing(var connection, var _) ->
           closed(link, connection, LinkEnd.CLOSED_HERE, "closed by this node", now);
-      case Link.State.Discarded ignored -> context.links().remove(link);
-      case Link.State.HandshakeDecided(var ignored, Rejected rejected) -> {
+      case Link.State.Discarded _ -> context.links().remove(link);
+      case Link.State.HandshakeDecided(var _, Rejected rejected) -> {
         link.down();
         reject(link, rejected.reason(), rejected.detail(), now);
       }
       // The peer may close the link right after sending its handshake. The handshake alone is
       // enough to identify the peer.
-      case Link.State.VerifyingHandshake ignored when identify -> link.down();
-      case Link.State.HandshakeDecided ignored when identify -> link.down();
-      case Link.State.Dialing ignored -> failed(link, false, cause, detail, now);
-      case Link.State.AwaitingHandshake ignored -> failed(link, true, cause, detail, now);
-      case Link.State.VerifyingHandshake ignored -> failed(link, true, cause, detail, now);
-      case Link.State.HandshakeDecided ignored -> failed(link, true, cause, detail, now);
+      case Link.State.VerifyingHandshake _ when identify -> link.down();
+      case Link.State.HandshakeDecided _ when identify -> link.down();
+      case Link.State.Dialing _ -> failed(link, false, cause, detail, now);
+      case Link.State.AwaitingHandshake _ -> failed(link, true, cause, detail, now);
+      case Link.State.VerifyingHandshake _ -> failed(link, true, cause, detail, now);
+      case Link.State.HandshakeDecided _ -> failed(link, true, cause, detail, now);
     }
   }
 

@@ -58,10 +58,10 @@ final class LinkOpener {
       selfDials.foundOwnIdentity(link, dial.endpoint());
     }
     switch (link.purpose()) {
-      case Purpose.Inbound ignored when accepted.probe() -> handleInboundProbe(link, peer, now);
-      case Purpose ignored when self -> closing.reject(link, Rejection.SELF_CONNECTION, "", now);
-      case Purpose.Inbound ignored -> open(link, info, accepted, now);
-      case Purpose.Dial ignored when accepted.probe() ->
+      case Purpose.Inbound _ when accepted.probe() -> handleInboundProbe(link, peer, now);
+      case Purpose _ when self -> closing.reject(link, Rejection.SELF_CONNECTION, "", now);
+      case Purpose.Inbound _ -> open(link, info, accepted, now);
+      case Purpose.Dial _ when accepted.probe() ->
           closing.reject(link, Rejection.HANDSHAKE_EXPECTED, "responded with a probe", now);
       case Purpose.Identify dial -> identified(link, dial, peer, now);
       case Purpose.Connect dial -> connected(link, dial, info, accepted, now);

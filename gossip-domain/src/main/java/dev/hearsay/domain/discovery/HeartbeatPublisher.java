@@ -189,7 +189,7 @@ final class HeartbeatPublisher {
   /** Returns the latest heartbeat if it is less than one heartbeat interval old. */
   Optional<SignedMessage> recent(Now now) {
     return Optional.ofNullable(latest)
-        .filter(ignored -> !now.hasPassed(settings.aliveTimeInterval(), latestNanos));
+        .filter(_ -> !now.hasPassed(settings.aliveTimeInterval(), latestNanos));
   }
 
   /**

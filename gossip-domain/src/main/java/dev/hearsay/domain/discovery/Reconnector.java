@@ -182,8 +182,7 @@ final class Reconnector {
       PeerAddress address = new PeerAddress(entry.pkiId(), endpoint);
       // If too many callers are already waiting for a heartbeat, the request is retried in the next
       // round.
-      var ignored =
-          heartbeats.tryRequestNew((alive, later) -> sync.request(address, alive, later), now);
+      var _ = heartbeats.tryRequestNew((alive, later) -> sync.request(address, alive, later), now);
     }
   }
 }

@@ -75,7 +75,7 @@ final class IdentityOffers {
       membersVersion = members.version();
     }
     return offers.compute(
-        org, (ignored, known) -> known != null && known.holds(now.wall()) ? known : make(org, now));
+        org, (_, known) -> known != null && known.holds(now.wall()) ? known : make(org, now));
   }
 
   private Offer make(OrgId org, Now now) {

@@ -138,7 +138,7 @@ final class ExpectedBlocks {
     return Optional.of(
         byNumber.computeIfAbsent(
             number,
-            ignored -> {
+            _ -> {
               Expected block = new Expected(now.elapsedNanos());
               wait(block, pushTimeout.get(), now);
               return block;
@@ -227,7 +227,7 @@ final class ExpectedBlocks {
         block.owners.remove(owner.get());
         block.asked.add(owner.get());
         wait(block, pushTimeout.get().multipliedBy(2), now);
-        due.computeIfAbsent(owner.get(), ignored -> new ArrayList<>()).add(number);
+        due.computeIfAbsent(owner.get(), _ -> new ArrayList<>()).add(number);
         free--;
       }
     }

@@ -312,7 +312,7 @@ public final class LazyPush {
       case DataDigest digest -> receiveDigest(digest.digests(), from, now);
       case DataRequest request -> fetcher.answer(request, from, now);
       case DataUpdate response -> fetcher.takeRequested(response, from, now);
-      case Content.GossipHello ignored -> {}
+      case Content.GossipHello _ -> {}
     }
     return true;
   }

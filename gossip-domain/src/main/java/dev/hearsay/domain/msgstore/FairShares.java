@@ -76,7 +76,7 @@ public final class FairShares<K> {
 
   private void account(K owner, int more, int weight) {
     all.add(more, weight);
-    Share share = shares.computeIfAbsent(owner, ignored -> new Share());
+    Share share = shares.computeIfAbsent(owner, _ -> new Share());
     share.add(more, weight);
     if (share.entries == 0) {
       shares.remove(owner);

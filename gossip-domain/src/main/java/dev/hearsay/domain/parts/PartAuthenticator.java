@@ -123,8 +123,7 @@ final class PartAuthenticator implements MemoryBudget.Holder {
             now,
             (result, later) -> {
               switch (result) {
-                case VerificationResult.Passed<?> ignored ->
-                    accept(announcement, source.get(), later);
+                case VerificationResult.Passed<?> _ -> accept(announcement, source.get(), later);
                 case VerificationResult.Failed<?> failed ->
                     reject(announcement, failed.reason(), "its manifest is not accepted");
               }

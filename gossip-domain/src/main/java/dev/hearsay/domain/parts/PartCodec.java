@@ -180,7 +180,7 @@ final class PartCodec {
   private Optional<Manifest> manifest(GossipMessage message) {
     if (message.nonce() != ANNOUNCEMENT
         || !message.channel().equals(channel)
-        || !(message.content() instanceof Content.DataDigest(long number, var fields, var ignored))
+        || !(message.content() instanceof Content.DataDigest(long number, var fields, var _))
         || !(fields.size() == 3 || (fields.size() == 4 && fields.getLast().equals(COMPRESSED)))
         || fields.get(2).length() != LAYOUT_BYTES) {
       return Optional.empty();

@@ -78,7 +78,7 @@ record ChannelRouting(DisseminationStrategy strategy, int peers, Randomness rand
   private static Map<ChannelId, List<OutgoingMessage>> byChannel(List<OutgoingMessage> messages) {
     Map<ChannelId, List<OutgoingMessage>> channels = new LinkedHashMap<>();
     for (OutgoingMessage message : messages) {
-      channels.computeIfAbsent(message.channel(), ignored -> new ArrayList<>()).add(message);
+      channels.computeIfAbsent(message.channel(), _ -> new ArrayList<>()).add(message);
     }
     return channels;
   }

@@ -74,7 +74,7 @@ public final class PrefixTree {
       int common = sharedDigits(self, member.pkiId());
       if (common > shared && !member.pkiId().equals(self)) {
         Branch branch = new Branch(common, digit(member.pkiId(), common));
-        branches.computeIfAbsent(branch, ignored -> new ArrayList<>()).add(member);
+        branches.computeIfAbsent(branch, _ -> new ArrayList<>()).add(member);
       }
     }
     return branches.entrySet().stream()

@@ -35,7 +35,7 @@ public record PushSettings(String strategy, int propagatePeerNum, EmitterSetting
    *     the permitted values
    */
   public PushSettings {
-    var ignored = Strategies.named(strategy);
+    var _ = Strategies.named(strategy);
     Require.notNegative("propagatePeerNum", propagatePeerNum);
   }
 

@@ -77,7 +77,7 @@ public class SigningQueue {
     long number = ++lastNumber;
     pending.put(number, new Waiter(secret.orElse(null), onSigned, onFailed));
     Optional<SecretEnvelope> known =
-        secret.filter(wanted -> wanted.equals(lastSecret)).map(ignored -> lastSignedSecret);
+        secret.filter(wanted -> wanted.equals(lastSecret)).map(_ -> lastSignedSecret);
     offload.submit(MessageSigner.LANE, () -> completed(number, draft, secret, known));
   }
 

@@ -60,7 +60,7 @@ final class VerificationCache {
     // Make compact copies, because the original bytes may be part of a much larger message.
     ValidatedIdentity author = message.author().compact();
     Envelope envelope = message.envelope().compact();
-    Entry entry = entries.computeIfAbsent(author.pkiId(), ignored -> new Entry(author, envelope));
+    Entry entry = entries.computeIfAbsent(author.pkiId(), _ -> new Entry(author, envelope));
     entry.author = author;
     entry.last = envelope;
     if (envelope.secret().isPresent()) {
@@ -90,7 +90,7 @@ final class VerificationCache {
     }
     return secret
         .filter(entry::hasVerified)
-        .map(ignored -> new VerifiedMessage(message, entry.author, entry.secret));
+        .map(_ -> new VerifiedMessage(message, entry.author, entry.secret));
   }
 
   void remove(PkiId author) {

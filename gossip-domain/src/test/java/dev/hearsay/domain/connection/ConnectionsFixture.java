@@ -104,10 +104,10 @@ final class ConnectionsFixture {
   private void runJobs(Predicate<Object> lanes) {
     for (var result = offload.runNext(lanes); result.isPresent(); result = offload.runNext(lanes)) {
       switch (result.get()) {
-        case ConnectionJobResult.HandshakeSigned(var key, var ignored) -> signedHandshakes.add(key);
-        case ConnectionJobResult.HandshakeSigningFailed(var key, var ignored) ->
+        case ConnectionJobResult.HandshakeSigned(var key, var _) -> signedHandshakes.add(key);
+        case ConnectionJobResult.HandshakeSigningFailed(var key, var _) ->
             signedHandshakes.add(key);
-        case ConnectionJobResult.HandshakeVerified ignored -> {}
+        case ConnectionJobResult.HandshakeVerified _ -> {}
       }
       connections.jobDone(result.get(), now());
     }

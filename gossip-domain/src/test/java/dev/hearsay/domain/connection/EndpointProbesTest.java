@@ -121,7 +121,7 @@ class EndpointProbesTest {
     LinkId first = node.lastDial();
     node.connections.identify(Endpoint.of("second", 1), node.now());
     LinkId second = node.lastDial();
-    IntStream.range(0, accepted).forEach(ignored -> node.acceptHandshake(SELF, true));
+    IntStream.range(0, accepted).forEach(_ -> node.acceptHandshake(SELF, true));
 
     node.answerDial(first, SELF, false);
     node.answerDial(second, SELF, false);

@@ -47,19 +47,19 @@ class EnvelopeFilterTest {
 
   private static Stream<Leak> leaks() {
     return Stream.of(
-        (node, peer, ignored) ->
+        (node, peer, _) ->
             node.connections.send(addressOf(peer), ALIVE, Lane.MEMBERSHIP, node.now()),
         (node, peer, link) ->
             node.connections.respond(node.infoOf(link, peer), ALIVE, Lane.MEMBERSHIP, node.now()),
-        (node, peer, ignored) -> node.connections.send(addressOf(peer), REQUEST, node.now()),
-        (node, peer, ignored) -> node.connections.send(addressOf(peer), RESPONSE, node.now()),
+        (node, peer, _) -> node.connections.send(addressOf(peer), REQUEST, node.now()),
+        (node, peer, _) -> node.connections.send(addressOf(peer), RESPONSE, node.now()),
         (node, peer, link) ->
             node.connections.respond(node.infoOf(link, peer), RESPONSE, node.now()),
-        (node, peer, ignored) ->
+        (node, peer, _) ->
             node.connections.sendAcked(
                 addressOf(peer), 1, REQUEST, Duration.ofSeconds(1), node.now()),
         // as embedders do
-        (node, peer, ignored) ->
+        (node, peer, _) ->
             node.connections.send(
                 addressOf(peer), encoded(node, RESPONSE), Lane.MEMBERSHIP, node.now()),
         (node, peer, link) ->

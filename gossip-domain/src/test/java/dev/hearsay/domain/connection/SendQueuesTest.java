@@ -211,7 +211,7 @@ class SendQueuesTest {
   void blockLaneHasRoomWhileItIsLessThanHalfFull(int messages, int bytes, boolean hasRoom) {
     busyLink();
 
-    IntStream.range(0, messages).forEach(ignored -> sendBytes(Lane.BLOCKS, bytes));
+    IntStream.range(0, messages).forEach(_ -> sendBytes(Lane.BLOCKS, bytes));
 
     assertThat(node.connections.hasRoomForBlocks(ANN.pkiId())).isEqualTo(hasRoom);
     assertThat(node.connections.hasRoomForBlocks(ZOE.pkiId())).as("another peer").isTrue();

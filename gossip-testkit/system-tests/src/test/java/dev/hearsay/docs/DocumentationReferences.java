@@ -204,7 +204,7 @@ final class DocumentationReferences {
   private void readPages() {
     try (Stream<Path> below = Files.walk(root.resolve("docs"));
         Stream<Path> top = Files.list(root);
-        Stream<Path> readmes = Files.find(root, 3, (file, ignored) -> file.endsWith("README.md"))) {
+        Stream<Path> readmes = Files.find(root, 3, (file, _) -> file.endsWith("README.md"))) {
       for (Path file : Stream.of(top, readmes, below).flatMap(files -> files).toList()) {
         if (file.toString().endsWith(".md")) {
           String text = Files.readString(file);

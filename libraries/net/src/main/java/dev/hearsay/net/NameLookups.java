@@ -114,7 +114,7 @@ public final class NameLookups implements AutoCloseable {
    */
   public CompletableFuture<InetAddress[]> lookUp(String host, CompletionStage<?> slow) {
     CompletableFuture<InetAddress[]> found = lookUp(host).copy();
-    var ignored = slow.thenRun(() -> lastAnswer(host).ifPresent(found::complete));
+    var _ = slow.thenRun(() -> lastAnswer(host).ifPresent(found::complete));
     return found;
   }
 

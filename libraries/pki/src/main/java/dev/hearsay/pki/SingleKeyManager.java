@@ -71,7 +71,7 @@ public final class SingleKeyManager extends X509ExtendedKeyManager {
   private boolean isVerifiedBy(SSLSession handshake) {
     String algorithm =
         switch (own.key()) {
-          case EdECKey ignored -> "Ed25519";
+          case EdECKey _ -> "Ed25519";
           case ECKey key when key.getParams().getOrder().bitLength() == P521_BITS ->
               "SHA512withECDSA";
           default -> "";

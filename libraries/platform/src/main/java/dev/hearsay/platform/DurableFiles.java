@@ -103,7 +103,7 @@ public final class DurableFiles {
   /** Provokes the other error that Linux returns. Java puts a prefix before the system's text. */
   private static String translatedNotSupported() {
     try {
-      var ignored = Files.getAttribute(Path.of("/proc/version"), "user:none");
+      var _ = Files.getAttribute(Path.of("/proc/version"), "user:none");
       return "";
     } catch (IOException | UnsupportedOperationException unsupported) {
       return String.valueOf(unsupported.getMessage());

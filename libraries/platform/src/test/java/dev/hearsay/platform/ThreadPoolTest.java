@@ -38,7 +38,7 @@ class ThreadPoolTest {
   @Test
   void blockedTasksDelayNoOtherTaskBelowTheLimit() throws Exception {
     try (ThreadPool pool = new ThreadPool(this::newThread, 21, NEVER)) {
-      IntStream.range(0, 20).forEach(ignored -> pool.execute(gate::join));
+      IntStream.range(0, 20).forEach(_ -> pool.execute(gate::join));
 
       assertThat(pool.submit(() -> gate.complete(null)).get()).isTrue();
     }
@@ -66,7 +66,7 @@ class ThreadPoolTest {
               work.run();
             });
     try (ThreadPool pool = new ThreadPool(slowToStart, 100, NEVER)) {
-      IntStream.range(0, 100).forEach(ignored -> pool.execute(() -> {}));
+      IntStream.range(0, 100).forEach(_ -> pool.execute(() -> {}));
       int threads = started.size();
       gate.complete(null);
 
@@ -146,8 +146,7 @@ class ThreadPoolTest {
   @Test
   void applicationThatBlocksEveryThreadDoesNotDeadlock() throws Exception {
     try (ThreadPool pool = Threads.applicationPool("test")) {
-      IntStream.range(0, Threads.MAX_APPLICATION_THREADS)
-          .forEach(ignored -> pool.execute(gate::join));
+      IntStream.range(0, Threads.MAX_APPLICATION_THREADS).forEach(_ -> pool.execute(gate::join));
       try {
         assertThat(pool.submit(Thread::currentThread).get().isVirtual()).isTrue();
         assertThat(pool.submit(Threads::ownsCurrentThread).get()).isTrue();

@@ -214,7 +214,7 @@ final class HistoryLog implements AutoCloseable {
 
   /** Records that the blocks from the given number up to {@code end} are verified. */
   void markVerified(long end, long first) {
-    var ignored = audit(end, first, Bytes.EMPTY, /* isDurable= */ false);
+    var _ = audit(end, first, Bytes.EMPTY, /* isDurable= */ false);
   }
 
   /** Replaces the highest block that is not verified yet, and returns whether that was possible. */

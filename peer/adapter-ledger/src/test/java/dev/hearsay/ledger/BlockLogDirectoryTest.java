@@ -66,7 +66,7 @@ class BlockLogDirectoryTest {
     return Committer.open(
         genesis,
         new CommitPorts(crypto.service(), format, new BlockLogDirectory(folder, crypto, format)),
-        ignored -> {});
+        _ -> {});
   }
 
   @Test

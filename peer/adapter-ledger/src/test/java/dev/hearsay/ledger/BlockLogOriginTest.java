@@ -133,7 +133,7 @@ class BlockLogOriginTest {
 
   private Bytes secondBlock() {
     BlockMaker maker = after(genesis, orderer(network));
-    var ignored = maker.next(10);
+    var _ = maker.next(10);
     return maker.next(10).serialized();
   }
 

@@ -45,7 +45,7 @@ class ChannelFileTest {
   static void writeGenesisBlock() {
     network = new SampleNetwork(folder);
     genesis = folder.resolve("genesis.block");
-    var ignored =
+    var _ =
         ChannelFile.create(genesis, network.newChannel("mychannel", network.firstOrgInChannel()));
   }
 

@@ -63,12 +63,12 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
   protected BackfillableLedger open() {
     BlockLog recent =
         BlockLog.openLedger(log(), 0, (ledger, block) -> configuration.equals(Optional.of(block)));
-    DiskReserve reserve = ignored -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
+    DiskReserve reserve = _ -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
     return new LedgerWithHistory(
         "blocks",
         "use a copy",
         recent,
-        new HistoryLog(log(), recent.first(), ignored -> precedesLog, reserve));
+        new HistoryLog(log(), recent.first(), _ -> precedesLog, reserve));
   }
 
   /** Stores block 10, and backfills blocks 9 to 5. */
@@ -222,7 +222,7 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
 
   @Test
   void closedHistoryStoresNothing() {
-    HistoryLog history = new HistoryLog(log(), 1, ignored -> true, ignored -> {});
+    HistoryLog history = new HistoryLog(log(), 1, _ -> true, _ -> {});
     history.close();
 
     assertThat(history.prepend(1, 0, BLOCK)).isFalse();

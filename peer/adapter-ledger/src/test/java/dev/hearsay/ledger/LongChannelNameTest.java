@@ -113,7 +113,7 @@ class LongChannelNameTest {
     String name = "a".repeat(249);
     Path file = ledgers.resolve(name + ".block");
 
-    var ignored = ChannelFile.create(file, network.newChannel(name, network.firstOrgInChannel()));
+    var _ = ChannelFile.create(file, network.newChannel(name, network.firstOrgInChannel()));
 
     assertThat(ChannelFile.read(file, HashFunctions.NONE).channel()).hasToString(name);
   }

@@ -41,7 +41,7 @@ class SharedFileTest {
     private OtherProcess() {}
 
     public static void main(String[] file) throws IOException {
-      try (SharedFile ignored = SharedFile.locked(Path.of(file[0]))) {
+      try (SharedFile _ = SharedFile.locked(Path.of(file[0]))) {
         System.exit(1);
       } catch (BlockLogInUseException expected) {
         System.exit(0);
@@ -55,7 +55,7 @@ class SharedFileTest {
       disabledReason = "needs symbolic links")
   void otherProcessesAreKeptOutAfterASecondAttemptInThisOne() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("link"), path());
-    try (SharedFile ignored = SharedFile.locked(path())) {
+    try (SharedFile _ = SharedFile.locked(path())) {
       assertInUse(path());
       assertInUse(link);
 
@@ -76,12 +76,12 @@ class SharedFileTest {
 
   @Test
   void earlierVersionsLockAllOfTheFileAndAreKeptOut() throws IOException {
-    try (SharedFile ignored = SharedFile.locked(path());
+    try (SharedFile _ = SharedFile.locked(path());
         FileChannel earlier = open()) {
       assertThatThrownBy(earlier::tryLock).isInstanceOf(OverlappingFileLockException.class);
     }
     try (FileChannel earlier = open();
-        FileLock ignored = earlier.tryLock()) {
+        FileLock _ = earlier.tryLock()) {
       assertInUse(path());
     }
   }

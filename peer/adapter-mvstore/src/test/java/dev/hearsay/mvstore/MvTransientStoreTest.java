@@ -189,7 +189,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
 
   @Test
   void otherProcessesAreKeptOutAfterASecondAttemptToOpenTheFileInThisOne() {
-    try (TransientStore ignored = open(SPACE)) {
+    try (TransientStore _ = open(SPACE)) {
       assertCannotOpen("another node has it open");
 
       CommandResult other = writer().separateErrors().timeout(Duration.ofMinutes(1)).run();

@@ -256,7 +256,7 @@ public final class ConfigBlocks {
     checkMsps(members, orderers);
     // Read the orderer endpoints now, so that a later read cannot fail once the configuration has
     // been accepted.
-    var ignored = orderingService(root);
+    var _ = orderingService(root);
     PolicyGroup policies = new PolicyReader(found.parser()).read(root.path(), root.wire());
     return new ChannelConfig(
         id,

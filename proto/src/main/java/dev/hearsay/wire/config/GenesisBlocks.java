@@ -113,7 +113,7 @@ public final class GenesisBlocks {
             BlockHeader.newBuilder().setDataHash(ZeroCopy.toByteString(dataHash)).build(),
             List.of(transaction),
             Metadata.newBuilder().setValue(SerializedBlocks.signedValue(0)).build());
-    var ignored = ConfigBlocks.read(written); // Validates the block.
+    var _ = ConfigBlocks.read(written); // Validates the block.
     return written;
   }
 

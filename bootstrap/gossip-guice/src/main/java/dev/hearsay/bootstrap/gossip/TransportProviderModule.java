@@ -33,7 +33,7 @@ final class TransportProviderModule extends AbstractModule {
             + " ServiceModule");
     TransportAdapter created = provider.create(node.get());
     // A wrapper around the transport may fail before the node owns either of them.
-    var ignored = resources.add(created::comm);
+    var _ = resources.add(created::comm);
     return created;
   }
 }

@@ -215,7 +215,7 @@ class GossipModuleTest extends Nodes {
     Injector injector = Guice.createInjector(new GossipModule(ORG, empty, ANY_PORT));
     AtomicBoolean isClosed = new AtomicBoolean();
     AutoCloseable resource = () -> isClosed.set(true);
-    var ignored = injector.getInstance(NodeResources.class).add(() -> resource);
+    var _ = injector.getInstance(NodeResources.class).add(() -> resource);
 
     assertThatThrownBy(() -> injector.getInstance(GrpcComm.class))
         .hasMessageContaining(empty.toString());

@@ -65,7 +65,7 @@ public final class OwnAdaptersProgram implements Callable<String> {
       }
       a.gossipBlock(CHANNEL, 1, authority.newBlock(CHANNEL, 1, Bytes.utf8("hello")));
 
-      var ignored = blocks.poll(Duration.ofMinutes(1)).orElseThrow();
+      var _ = blocks.poll(Duration.ofMinutes(1)).orElseThrow();
       return "received a block from " + discovered.get(1, TimeUnit.MINUTES);
     }
   }

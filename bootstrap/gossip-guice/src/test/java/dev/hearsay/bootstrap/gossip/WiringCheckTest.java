@@ -120,7 +120,7 @@ class WiringCheckTest extends Nodes {
   void resultDoesNotDependOnWhatIsRequestedFirst() {
     Module store = binder -> binder.bind(ChannelStore.class).toInstance(new InMemoryChannelStore());
     Injector exporterFirst = Guice.createInjector(module(0), store);
-    var ignored = exporterFirst.getInstance(Exporter.class);
+    var _ = exporterFirst.getInstance(Exporter.class);
 
     start(exporterFirst);
     start(module(0), store);

@@ -362,7 +362,7 @@ public final class ChannelBlocks {
     if (isNew) {
       seenHeight = BlockNumbers.higher(seenHeight, number + 1);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
-      var ignored = extension.delivered(number, BlockRoute.PUBLISHED, now);
+      var _ = extension.delivered(number, BlockRoute.PUBLISHED, now);
       extension.finished(number, now);
     }
     return problem;
@@ -475,7 +475,7 @@ public final class ChannelBlocks {
     }
     switch (timer) {
       case BlockTimer.OfExtension due -> extension.timer(due, now);
-      case BlockTimer.Sweep ignored -> {
+      case BlockTimer.Sweep _ -> {
         accepted.expire(now);
         fetcher.timer(timer, now);
         timers.schedule(sweepInterval, timer);

@@ -245,8 +245,7 @@ public final class StateTransferResponder {
       throw new IllegalStateException("no read is in progress for " + completed.requester());
     }
     switch (completed) {
-      case Completed.Answered(var ignored, SignedMessage response) ->
-          send(read.request(), response, now);
+      case Completed.Answered(var _, SignedMessage response) -> send(read.request(), response, now);
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
           rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
       case Completed.Unchecked failed ->

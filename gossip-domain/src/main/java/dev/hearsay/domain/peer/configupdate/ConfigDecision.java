@@ -18,7 +18,7 @@ public sealed interface ConfigDecision {
     return switch (this) {
       case Accepted accepted -> Optional.of(accepted.config());
 
-      case Ignored ignored -> Optional.empty();
+      case Ignored _ -> Optional.empty();
       case Refused refused -> Optional.empty();
     };
   }

@@ -72,7 +72,7 @@ final class ContainerRemoval {
   /** Returns the Ryuk image that this version of Testcontainers uses with the current settings. */
   private static DockerImageName ryukImage() throws ReflectiveOperationException {
     try (GenericContainer<?> ryuk = (GenericContainer<?>) create("RyukContainer")) {
-      return DockerImageName.parse(ryuk.withImagePullPolicy(ignored -> false).getDockerImageName());
+      return DockerImageName.parse(ryuk.withImagePullPolicy(_ -> false).getDockerImageName());
     }
   }
 
@@ -106,7 +106,7 @@ final class ContainerRemoval {
     // JVM options that the environment sets globally may be incompatible with this small heap.
     removal.environment().keySet().removeAll(GLOBAL_JVM_OPTIONS);
     try {
-      var ignored = removal.start();
+      var _ = removal.start();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start another JVM", e);
     }

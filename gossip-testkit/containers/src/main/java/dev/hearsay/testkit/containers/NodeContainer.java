@@ -144,7 +144,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   private RuntimeException startupFailure(RuntimeException failure) {
     if (Waiting.isInterrupt(failure)) {
       // Testcontainers cannot remove the container while the interrupt status is set.
-      var ignored = Thread.interrupted();
+      var _ = Thread.interrupted();
       stop();
       return Waiting.interrupted("starting " + name, failure);
     }
@@ -229,7 +229,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   private void leave() {
     // The other nodes know this node by its PKI-ID, which it cannot report once it has stopped.
-    var ignored = pkiId();
+    var _ = pkiId();
     running = false;
   }
 
@@ -260,7 +260,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     getLogConsumers().forEach(consumer -> followOutput(skipping(linesBefore, consumer)));
     NodeWait.until(
         List.of(this),
-        ignored ->
+        _ ->
             loggedStarts() > startsBefore
                 ? PublishedPorts.of(this)
                     .firstProblem(ownPorts, this::listensOn)
@@ -454,7 +454,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
    * @throws UncheckedIOException if the command cannot be run
    */
   final ExecResult execute(Map<String, String> variables, List<String> command) {
-    var ignored = requireState(State.RUNNING);
+    var _ = requireState(State.RUNNING);
     try {
       return execInContainer(
           ExecConfig.builder().command(command.toArray(String[]::new)).envVars(variables).build());

@@ -134,7 +134,7 @@ final class NodeNames {
    * @throws IllegalArgumentException if no organization has the given MSP ID
    */
   void requireOrganization(String mspId) {
-    var ignored = spareNames(mspId);
+    var _ = spareNames(mspId);
   }
 
   private Deque<NodeAddresses> spareNames(String mspId) {

@@ -23,7 +23,7 @@ final class OwnNetwork implements Network {
   public synchronized String getId() {
     if (created == null) {
       // Testcontainers must not start its own cleanup before the test kit has prepared it.
-      var ignored = ContainerEngine.client();
+      var _ = ContainerEngine.client();
       created = factory.get();
     }
     return created.getId();

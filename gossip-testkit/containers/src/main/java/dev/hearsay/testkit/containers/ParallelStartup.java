@@ -75,7 +75,7 @@ final class ParallelStartup {
     boolean wasInterrupted = Thread.interrupted();
     threads.shutdownNow();
     try {
-      var ignored = threads.awaitTermination(ABORT_SECONDS, TimeUnit.SECONDS);
+      var _ = threads.awaitTermination(ABORT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException again) {
       wasInterrupted = true;
     }

@@ -18,7 +18,7 @@ final class ProtobufRuntime {
    */
   static void requireSupported() {
     try {
-      var ignored = BroadcastResponse.getDefaultInstance();
+      var _ = BroadcastResponse.getDefaultInstance();
     } catch (LinkageError e) {
       throw new IllegalStateException(
           ("the protobuf-java on the test class path is too old for Hearsay (%s): remove the"

@@ -55,7 +55,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     withLabels(LABEL);
     withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
     waitingFor(
-        new ServingWaitStrategy(Relay.READY, getExposedPorts(), ignored -> true)
+        new ServingWaitStrategy(Relay.READY, getExposedPorts(), _ -> true)
             .withStartupTimeout(NodeWait.TIMEOUT));
   }
 

@@ -46,7 +46,7 @@ final class RemovalProcess {
 
   private void awaitParentExitAndRemove() {
     try {
-      var ignored = System.in.readAllBytes();
+      var _ = System.in.readAllBytes();
       Matcher containers = CONTAINER.matcher(request("GET", "/containers/json?all=true&" + filter));
       while (containers.find()) {
         request("DELETE", "/containers/" + containers.group(1) + "?force=true&v=true");

@@ -94,7 +94,7 @@ final class RunningNetwork implements AutoCloseable {
 
   /** Starts all containers. If any of them fails to start, all are removed. */
   static RunningNetwork start(NetworkSettings settings) {
-    var ignored = settings.names(); // Reports configuration errors before Docker is needed.
+    var _ = settings.names(); // Reports configuration errors before Docker is needed.
     ProtobufRuntime.requireSupported();
     DockerImageName image =
         settings.image == null ? DockerImageName.parse(HearsayImage.local()) : settings.image;

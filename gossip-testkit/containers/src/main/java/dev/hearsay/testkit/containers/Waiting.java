@@ -44,7 +44,7 @@ final class Waiting {
             Thread.ofPlatform().name("hearsay-poller").daemon().factory());
     CompletableFuture<Boolean> met = new CompletableFuture<>();
     try {
-      var ignored =
+      var _ =
           poller.scheduleWithFixedDelay(
               () -> poll(condition, met), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
       return resultOf(

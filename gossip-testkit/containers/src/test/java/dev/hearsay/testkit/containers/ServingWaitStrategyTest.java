@@ -22,7 +22,7 @@ final class ServingWaitStrategyTest {
   private static final int CLOSED = 0;
 
   private final ServingWaitStrategy strategy =
-      new ServingWaitStrategy("serving", List.of(80), ignored -> true);
+      new ServingWaitStrategy("serving", List.of(80), _ -> true);
 
   @Test
   void waitContinuesAfterTheLogLineUntilThePortAnswers() throws IOException {
@@ -47,7 +47,7 @@ final class ServingWaitStrategyTest {
   void portThatTheTestHasDisabledIsNotAwaited() {
     Queue<Integer> ports = new ArrayDeque<>(List.of(CLOSED, CLOSED));
 
-    new ServingWaitStrategy("serving", List.of(80), ignored -> false)
+    new ServingWaitStrategy("serving", List.of(80), _ -> false)
         .waitUntilReady(new LoggedContainer(ports));
 
     assertThat(ports).hasSize(1);

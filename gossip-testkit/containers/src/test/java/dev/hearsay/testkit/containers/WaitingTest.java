@@ -20,7 +20,7 @@ final class WaitingTest {
 
   @AfterEach
   void clearInterrupt() {
-    var ignored = Thread.interrupted();
+    var _ = Thread.interrupted();
   }
 
   @Test

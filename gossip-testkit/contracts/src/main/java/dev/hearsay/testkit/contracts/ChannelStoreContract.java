@@ -42,7 +42,7 @@ public abstract class ChannelStoreContract {
 
   @Test
   void blocksSurviveARestart() {
-    var ignored = storeWith(1, 2, 3);
+    var _ = storeWith(1, 2, 3);
 
     ChannelStore store = open();
 
@@ -64,7 +64,7 @@ public abstract class ChannelStoreContract {
   @Test
   void gapKeepsTheEarlierBlocks() {
     long late = 1L << 40;
-    var ignored = storeWith(1, late);
+    var _ = storeWith(1, late);
 
     ChannelStore store = open();
 

@@ -42,7 +42,7 @@ public final class OrdererRecorder implements OrdererListener {
 
   private ResultQueue<Report> reports(long delivery) {
     return reports.computeIfAbsent(
-        delivery, ignored -> new ResultQueue<>(advance, ContractTimeout.get()));
+        delivery, _ -> new ResultQueue<>(advance, ContractTimeout.get()));
   }
 
   @Override

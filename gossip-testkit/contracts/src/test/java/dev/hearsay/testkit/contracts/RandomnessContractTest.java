@@ -156,7 +156,7 @@ class RandomnessContractTest {
             chosen.set(0, chosen.getLast());
             yield chosen;
           }
-          case IGNORES_THE_FILTER -> Randomness.super.choose(candidates, count, ignored -> true);
+          case IGNORES_THE_FILTER -> Randomness.super.choose(candidates, count, _ -> true);
           case CHOOSES_AT_LEAST_ONE ->
               Randomness.super.choose(candidates, Math.max(1, count), filter);
           case CHOOSES_THE_FIRST_CANDIDATES ->

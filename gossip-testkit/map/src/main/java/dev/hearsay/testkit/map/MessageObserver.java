@@ -142,14 +142,14 @@ public final class MessageObserver implements SimulationListener {
             text.fields(message.message().message())));
     if (!isLost) {
       inFlight
-          .computeIfAbsent(message.receiver(), ignored -> new ArrayList<>())
+          .computeIfAbsent(message.receiver(), _ -> new ArrayList<>())
           .add(new InFlight(sent.id(), message.sender().pkiId().toString(), message.envelope()));
     }
   }
 
   private void reportQueued(Written waiting) {
     SentMessage message = waiting.message();
-    queued.computeIfAbsent(message.sender().name(), ignored -> new ArrayList<>()).add(waiting);
+    queued.computeIfAbsent(message.sender().name(), _ -> new ArrayList<>()).add(waiting);
     observer.add(
         message.sender().pkiId(),
         new Observation.Queued(

@@ -52,18 +52,18 @@ final class MessageText {
    */
   String kind(Content content) {
     return switch (content) {
-      case Content.AliveMessage ignored -> "heartbeat";
-      case Content.StateInfo ignored -> "state info";
-      case Content.StateInfoSnapshot ignored -> "state info";
-      case Content.GossipHello ignored -> "request";
-      case Content.DataRequest ignored -> "request";
-      case Content.MembershipRequest ignored -> "request";
-      case Content.RemoteStateRequest ignored -> "request";
-      case Content.StateInfoPullRequest ignored -> "request";
-      case Content.RemotePrivateDataRequest ignored -> "request";
-      case Content.DataDigest ignored -> "digest";
-      case Content.DataMessage ignored -> "block";
-      case Content.RemoteStateResponse ignored -> "block";
+      case Content.AliveMessage _ -> "heartbeat";
+      case Content.StateInfo _ -> "state info";
+      case Content.StateInfoSnapshot _ -> "state info";
+      case Content.GossipHello _ -> "request";
+      case Content.DataRequest _ -> "request";
+      case Content.MembershipRequest _ -> "request";
+      case Content.RemoteStateRequest _ -> "request";
+      case Content.StateInfoPullRequest _ -> "request";
+      case Content.RemotePrivateDataRequest _ -> "request";
+      case Content.DataDigest _ -> "digest";
+      case Content.DataMessage _ -> "block";
+      case Content.RemoteStateResponse _ -> "block";
       case Content.DataUpdate update when update.type() == PullType.BLOCK -> "block";
       default -> "other";
     };
@@ -119,7 +119,7 @@ final class MessageText {
               .with("ledger height", state.properties().ledgerHeight());
       case Content.StateInfoSnapshot snapshot ->
           new Fields("StateInfoSnapshot").with("state infos", snapshot.elements().size());
-      case Content.MembershipRequest ignored ->
+      case Content.MembershipRequest _ ->
           new Fields("MembershipRequest: which members do you know?");
       case Content.MembershipResponse response ->
           new Fields("MembershipResponse")
@@ -149,15 +149,15 @@ final class MessageText {
           new Fields("RemoteStateResponse").withBlocks(response.payloads());
       case Content.ConnEstablish handshake ->
           new Fields("ConnEstablish: this is who I am").with("peer", nameOf(handshake.pkiId()));
-      case Content.StateInfoPullRequest ignored ->
+      case Content.StateInfoPullRequest _ ->
           new Fields("StateInfoPullRequest: which state infos do you have?");
-      case Content.Empty ignored -> new Fields("Empty");
-      case Content.Acknowledgement ignored -> new Fields("Acknowledgement");
-      case Content.PeerIdentityMessage ignored -> new Fields("PeerIdentity");
-      case Content.LeadershipMessage ignored -> new Fields("LeadershipMessage");
-      case Content.PrivateDataMessage ignored -> new Fields("PrivateDataMessage");
-      case Content.RemotePrivateDataRequest ignored -> new Fields("RemotePrivateDataRequest");
-      case Content.RemotePrivateDataResponse ignored -> new Fields("RemotePrivateDataResponse");
+      case Content.Empty _ -> new Fields("Empty");
+      case Content.Acknowledgement _ -> new Fields("Acknowledgement");
+      case Content.PeerIdentityMessage _ -> new Fields("PeerIdentity");
+      case Content.LeadershipMessage _ -> new Fields("LeadershipMessage");
+      case Content.PrivateDataMessage _ -> new Fields("PrivateDataMessage");
+      case Content.RemotePrivateDataRequest _ -> new Fields("RemotePrivateDataRequest");
+      case Content.RemotePrivateDataResponse _ -> new Fields("RemotePrivateDataResponse");
     };
   }
 

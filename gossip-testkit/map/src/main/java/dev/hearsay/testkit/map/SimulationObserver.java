@@ -43,13 +43,13 @@ public final class SimulationObserver implements SimulationListener {
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
     switch (event) {
-      case GossipEvent.MemberAlive ignored -> add(node, event);
-      case GossipEvent.MemberDead ignored -> add(node, event);
-      case GossipEvent.MemberForgotten ignored -> add(node, event);
-      case GossipEvent.LinkOpened ignored -> add(node, event);
-      case GossipEvent.LinkClosed ignored -> add(node, event);
-      case GossipEvent.LedgerHeight ignored -> add(node, event);
-      case GossipEvent.BlockDelivered ignored -> add(node, event);
+      case GossipEvent.MemberAlive _ -> add(node, event);
+      case GossipEvent.MemberDead _ -> add(node, event);
+      case GossipEvent.MemberForgotten _ -> add(node, event);
+      case GossipEvent.LinkOpened _ -> add(node, event);
+      case GossipEvent.LinkClosed _ -> add(node, event);
+      case GossipEvent.LedgerHeight _ -> add(node, event);
+      case GossipEvent.BlockDelivered _ -> add(node, event);
       case GossipEvent.Rejected rejected -> {
         Observation.Rejections group =
             rejectionsByNode

@@ -39,7 +39,7 @@ public final class TimeoutObserver implements SimulationListener {
     if (!node.isRunning()) {
       return;
     }
-    Membership known = memberships.computeIfAbsent(node.name(), ignored -> new Membership());
+    Membership known = memberships.computeIfAbsent(node.name(), _ -> new Membership());
     List<NetworkMember> alive = node.view().alive();
     if (alive == known.alive) {
       return;

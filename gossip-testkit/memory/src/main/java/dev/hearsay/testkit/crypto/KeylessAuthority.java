@@ -130,7 +130,7 @@ public final class KeylessAuthority {
    * accept a channel configuration that contains the new MSP returned by {@link #mspOf}.
    */
   public void changeCa(OrgId org) {
-    cas.merge(org, KeylessIdentity.FIRST_CA + 1, (former, ignored) -> former + 1);
+    cas.merge(org, KeylessIdentity.FIRST_CA + 1, (former, _) -> former + 1);
   }
 
   /**

@@ -45,7 +45,7 @@ final class Certificates {
   /** Starts a fault; the returned action ends it. */
   Runnable lapse(String name, TlsLapse kind, Runnable acted) {
     Lapse lapse = new Lapse(kind, acted);
-    List<Lapse> ofNode = lapses.computeIfAbsent(name, ignored -> new ArrayList<>());
+    List<Lapse> ofNode = lapses.computeIfAbsent(name, _ -> new ArrayList<>());
     ofNode.add(lapse);
     return () -> ofNode.remove(lapse);
   }

@@ -29,8 +29,8 @@ final class LinkDirections {
   /** Returns the direction from one node to another, creating it if necessary. */
   LinkDirection get(String from, String to) {
     return byNames
-        .computeIfAbsent(from, ignored -> new TreeMap<>())
-        .computeIfAbsent(to, ignored -> create(from, to));
+        .computeIfAbsent(from, _ -> new TreeMap<>())
+        .computeIfAbsent(to, _ -> create(from, to));
   }
 
   private LinkDirection create(String from, String to) {

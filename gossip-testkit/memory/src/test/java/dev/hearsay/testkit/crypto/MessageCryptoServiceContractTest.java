@@ -200,7 +200,7 @@ final class MessageCryptoServiceContractTest {
         case IDS_ONLY_FOR_TRUSTED_IDENTITIES ->
             correct
                 .pkiIdOf(identity)
-                .filter(ignored -> validate(identity) instanceof IdentityVerdict.Valid);
+                .filter(_ -> validate(identity) instanceof IdentityVerdict.Valid);
         case null, default -> correct.pkiIdOf(identity);
       };
     }

@@ -65,8 +65,8 @@ final class SecurityAdvisorContractTest {
       Optional<OrgId> correct = w.advisor().orgOf(identity);
       return switch (bug) {
         case KNOWS_NO_ORGANIZATION -> Optional.empty();
-        case KNOWS_ONLY_ITS_OWN -> correct.map(ignored -> w.ownOrg());
-        case REJECTS_REVOKED_IDENTITIES -> correct.filter(ignored -> !identity.equals(w.revoked()));
+        case KNOWS_ONLY_ITS_OWN -> correct.map(_ -> w.ownOrg());
+        case REJECTS_REVOKED_IDENTITIES -> correct.filter(_ -> !identity.equals(w.revoked()));
         case BELIEVES_EVERY_IDENTITY -> KeylessIdentity.parse(identity).map(KeylessIdentity::org);
         case ANSWERS_FOR_MALFORMED_IDENTITIES -> correct.or(() -> Optional.of(w.ownOrg()));
         case REPEATS_ITS_LAST_ANSWER_FOR_STRANGERS -> {

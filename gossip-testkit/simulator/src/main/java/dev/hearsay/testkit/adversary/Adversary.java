@@ -179,7 +179,7 @@ public final class Adversary implements AdversaryContext {
   public Optional<SignedMessage> decode(Envelope envelope) {
     return switch (simulation.codec().decode(envelope)) {
       case Decoded.Value<SignedMessage>(SignedMessage message) -> Optional.of(message);
-      case Decoded.Failed<SignedMessage> ignored -> Optional.empty();
+      case Decoded.Failed<SignedMessage> _ -> Optional.empty();
     };
   }
 

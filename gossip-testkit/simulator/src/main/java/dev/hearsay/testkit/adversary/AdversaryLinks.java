@@ -109,7 +109,7 @@ final class AdversaryLinks implements CommListener {
                 HandshakeMessages.own(member.identity(), info.ownTlsHash(), false),
                 Optional.empty())
             .envelope();
-    boolean ignored = comm.write(link, handshake);
+    boolean _ = comm.write(link, handshake);
   }
 
   @Override

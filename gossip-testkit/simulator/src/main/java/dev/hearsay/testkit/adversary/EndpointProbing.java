@@ -33,8 +33,7 @@ public final class EndpointProbing implements AdversaryBehavior {
     if (message.content() instanceof Content.AliveMessage && aliveMessages.size() < STORED) {
       aliveMessages.add(message.envelope().compact().withoutSecret());
     }
-    if (message.content()
-            instanceof Content.DataDigest(long answered, List<Bytes> items, var ignored)
+    if (message.content() instanceof Content.DataDigest(long answered, List<Bytes> items, var _)
         && answered <= nonce
         && message.message().channel().isNone()) {
       context.send(from, MessageTemplates.request(ChannelId.NONE, answered, items));

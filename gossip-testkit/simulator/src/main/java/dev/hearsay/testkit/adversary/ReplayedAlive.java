@@ -25,7 +25,7 @@ public final class ReplayedAlive implements AdversaryBehavior {
   @Override
   public void received(AdversaryContext context, PeerLink from, SignedMessage message) {
     switch (message.content()) {
-      case Content.AliveMessage ignored -> store(message);
+      case Content.AliveMessage _ -> store(message);
       case Content.MembershipResponse(List<Envelope> alive, List<Envelope> dead) -> {
         alive.forEach(element -> context.decode(element).ifPresent(this::store));
         dead.forEach(element -> context.decode(element).ifPresent(this::store));

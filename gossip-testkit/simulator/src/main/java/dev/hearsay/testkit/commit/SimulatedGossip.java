@@ -75,8 +75,8 @@ public class SimulatedGossip implements ChannelGossip {
     switch (output) {
       case Output.Replied(long ticket, Reply reply) when ticket != 0 ->
           simulation.plan(Duration.ZERO, () -> loop.call(() -> complete(ticket, reply)));
-      case Output.Delivered(long id, var ignored) -> deliver(id, output);
-      case Output.OfBlocks(long id, var ignored, var event) -> deliver(id, output);
+      case Output.Delivered(long id, var _) -> deliver(id, output);
+      case Output.OfBlocks(long id, var _, var event) -> deliver(id, output);
       default -> {}
     }
   }

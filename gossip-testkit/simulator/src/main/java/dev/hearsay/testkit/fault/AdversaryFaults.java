@@ -82,11 +82,11 @@ final class AdversaryFaults {
    */
   private static boolean isForOthers(SimulatedNode sender, Content content) {
     return switch (content) {
-      case Content.DataMessage ignored -> true;
-      case Content.DataDigest ignored -> true;
-      case Content.DataUpdate ignored -> true;
-      case Content.MembershipResponse ignored -> true;
-      case Content.StateInfoSnapshot ignored -> true;
+      case Content.DataMessage _ -> true;
+      case Content.DataDigest _ -> true;
+      case Content.DataUpdate _ -> true;
+      case Content.MembershipResponse _ -> true;
+      case Content.StateInfoSnapshot _ -> true;
       case Content.AliveMessage alive -> !alive.author().equals(sender.pkiId());
       case Content.StateInfo state -> !state.pkiId().equals(sender.pkiId());
       default -> false;

@@ -49,7 +49,7 @@ final class CarelessEmbedder {
         .filter(other -> !other.org().equals(node.org()))
         .map(foreigner -> foreigner.self().externalEndpoint())
         .filter(endpoint -> !endpoint.isNone())
-        .reduce((ignored, last) -> last)
+        .reduce((_, last) -> last)
         .ifPresent(endpoint -> command(new Command.Connect(new Seed.Bootstrap(endpoint))));
     context.plan(context.fault().length().dividedBy(2), this::leaveChannels);
     gossipRepeatedly();

@@ -29,7 +29,7 @@ final class ChannelUpdates {
     for (SimulatedNode node : simulation.nodes()) {
       node.configurations().forEach(newest::putIfAbsent);
     }
-    newest.replaceAll((ignored, config) -> withMsp(config, org, msp));
+    newest.replaceAll((_, config) -> withMsp(config, org, msp));
   }
 
   /** Gives a running node the latest configurations of its channels. */

@@ -166,7 +166,7 @@ final class CommitFaults {
         boolean backfills = committer.replaceDisk();
         context.count(backfills ? 1 : 0);
         if (backfills && context.randomness().nextInt(2) == 0) {
-          var ignored = committer.breakAt(Step.AFTER_BACKFILL, () -> context.crash().run());
+          var _ = committer.breakAt(Step.AFTER_BACKFILL, () -> context.crash().run());
         }
       }
       restart.run();
@@ -198,8 +198,7 @@ final class CommitFaults {
   /** Alters responses on the node's links, so that the lie also covers the blocks in its memory. */
   Runnable lyingHistory() {
     String metadata = context.randomness().nextInt(2) == 0 ? "damaged" : "x".repeat(PADDING_BYTES);
-    return LinkFaults.outbound(
-        context, ignored -> new ReplacedMetadata(context.simulation(), metadata));
+    return LinkFaults.outbound(context, _ -> new ReplacedMetadata(context.simulation(), metadata));
   }
 
   /** Replaces the metadata of each block in a state transfer response. */

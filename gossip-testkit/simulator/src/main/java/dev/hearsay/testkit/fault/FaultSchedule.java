@@ -109,7 +109,7 @@ public record FaultSchedule(List<Fault> faults) {
           case PART -> 1 + randomness.nextInt(Math.max(1, nodes.size() / 2));
           case BRIDGED_PART -> 2 + randomness.nextInt(Math.max(1, nodes.size() / 2 - 1));
         };
-    return randomness.choose(nodes, count, ignored -> true);
+    return randomness.choose(nodes, count, _ -> true);
   }
 
   private static Fault one(

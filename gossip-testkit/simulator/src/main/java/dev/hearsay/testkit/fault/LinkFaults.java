@@ -69,14 +69,13 @@ final class LinkFaults {
     Simulation simulation = context.simulation();
     Duration end = simulation.elapsed().plus(context.fault().length());
     return inBothDirections(
-        context,
-        ignored -> new Throttle(simulation::elapsed, Math.toIntExact(bytesPerSecond), end));
+        context, _ -> new Throttle(simulation::elapsed, Math.toIntExact(bytesPerSecond), end));
   }
 
   static Runnable oneWay(FaultContext context) {
     return context.randomness().nextInt(2) == 0
-        ? outbound(context, ignored -> new Blackhole())
-        : inbound(context, ignored -> new Blackhole());
+        ? outbound(context, _ -> new Blackhole())
+        : inbound(context, _ -> new Blackhole());
   }
 
   static Runnable halfOpen(FaultContext context) {
@@ -99,7 +98,7 @@ final class LinkFaults {
   }
 
   static Runnable oneWayPartition(FaultContext context) {
-    return inbound(context, ignored -> new Blackhole());
+    return inbound(context, _ -> new Blackhole());
   }
 
   static Runnable bridgePartition(FaultContext context) {

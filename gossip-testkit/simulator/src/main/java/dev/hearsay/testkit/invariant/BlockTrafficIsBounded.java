@@ -67,7 +67,7 @@ public final class BlockTrafficIsBounded extends Invariant {
   }
 
   private Account account(SimulatedNode node) {
-    return accounts.computeIfAbsent(node.org(), ignored -> new Account());
+    return accounts.computeIfAbsent(node.org(), _ -> new Account());
   }
 
   @Override
@@ -82,7 +82,7 @@ public final class BlockTrafficIsBounded extends Invariant {
       if (account.blocks.add(new Block(delivered.channel(), delivered.number()))) {
         account.allowed += budget.perBlock(delivered.channel(), node.org(), delivered.number());
       }
-    } else if (event instanceof GossipEvent.ChannelConfigured(ChannelId channel, long ignored)) {
+    } else if (event instanceof GossipEvent.ChannelConfigured(ChannelId channel, long _)) {
       Account account = account(node);
       if (account.joined.add(new Membership(node.name(), channel))) {
         account.allowed += budget.perJoin(channel, node.org());

@@ -173,7 +173,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   }
 
   private History of(SimulatedNode node) {
-    return histories.computeIfAbsent(node.name(), ignored -> new History());
+    return histories.computeIfAbsent(node.name(), _ -> new History());
   }
 
   @Override
@@ -233,7 +233,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
         report(VALID_HISTORY, node, "serves block " + number + " with a damaged signature");
       }
     }
-    if (input instanceof Input.ConfigAccepted(long ignored, ChannelConfig config)
+    if (input instanceof Input.ConfigAccepted(long _, ChannelConfig config)
         && config.channel().equals(chain.channel())) {
       history.applied = config;
       if (!chain.configurations().containsValue(config)) {

@@ -62,10 +62,10 @@ final class DeliveredOnce extends Invariant {
   }
 
   private BitSet numbers(SimulatedNode node, long subscription, ChannelId channel) {
-    return of(node).computeIfAbsent(new Subscriber(channel, subscription), ignored -> new BitSet());
+    return of(node).computeIfAbsent(new Subscriber(channel, subscription), _ -> new BitSet());
   }
 
   private Map<Subscriber, BitSet> of(SimulatedNode node) {
-    return delivered.computeIfAbsent(node.name(), ignored -> new HashMap<>());
+    return delivered.computeIfAbsent(node.name(), _ -> new HashMap<>());
   }
 }

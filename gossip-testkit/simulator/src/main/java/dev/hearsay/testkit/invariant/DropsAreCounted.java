@@ -113,7 +113,7 @@ final class DropsAreCounted extends Invariant {
   }
 
   private Account account(SimulatedNode node) {
-    return accounts.computeIfAbsent(node.name(), ignored -> new Account());
+    return accounts.computeIfAbsent(node.name(), _ -> new Account());
   }
 
   @Override
@@ -132,7 +132,7 @@ final class DropsAreCounted extends Invariant {
 
   @Override
   public void told(SimulatedNode node, Output output) {
-    if (output instanceof Output.Replied(long ignored, Reply.Fetched(var blocks))) {
+    if (output instanceof Output.Replied(long _, Reply.Fetched(var blocks))) {
       account(node).fetched += blocks.size();
     }
   }
@@ -214,7 +214,7 @@ final class DropsAreCounted extends Invariant {
   private static int blocksIn(Input.Received received, Account account) {
     if (received.message() instanceof Decoded.Value<SignedMessage>(SignedMessage message)) {
       return switch (message.content()) {
-        case Content.DataMessage ignored -> 1;
+        case Content.DataMessage _ -> 1;
         case Content.DataUpdate part when BlockParts.isPartMessage(message.message()) -> {
           account.mayAssemble +=
               part.data().stream()
@@ -226,7 +226,7 @@ final class DropsAreCounted extends Invariant {
         }
         case Content.DataUpdate update when update.type() == PullType.BLOCK -> update.data().size();
         case Content.RemoteStateResponse response -> response.payloads().size();
-        case Content ignored -> 0;
+        case Content _ -> 0;
       };
     }
     return 0;

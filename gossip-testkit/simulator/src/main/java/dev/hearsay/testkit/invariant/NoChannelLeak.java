@@ -44,17 +44,17 @@ final class NoChannelLeak extends Invariant {
   public void sent(SentMessage sent) {
     ChannelId channel = sent.message().message().channel();
     switch (sent.content()) {
-      case Content.AliveMessage ignored -> {}
+      case Content.AliveMessage _ -> {}
       case Content.StateInfo state -> checkMac(sent, state.pkiId(), state.channelMac());
       case Content.StateInfoSnapshot snapshot -> checkStateInfos(sent, snapshot.elements());
       case Content.StateInfoPullRequest request ->
           checkMac(sent, sent.sender().pkiId(), request.channelMac());
-      case Content.RemoteStateRequest ignored when sent.isWithinOrg() -> {}
-      case Content.RemoteStateRequest ignored -> checkReceiver(sent, channel, false);
-      case Content.RemoteStateResponse ignored -> checkReceiver(sent, channel, false);
+      case Content.RemoteStateRequest _ when sent.isWithinOrg() -> {}
+      case Content.RemoteStateRequest _ -> checkReceiver(sent, channel, false);
+      case Content.RemoteStateResponse _ -> checkReceiver(sent, channel, false);
       case Content.RemotePrivateDataResponse response when response.elements().isEmpty() -> {}
-      case Content ignored when !channel.isNone() -> checkReceiver(sent, channel, true);
-      case Content ignored -> {}
+      case Content _ when !channel.isNone() -> checkReceiver(sent, channel, true);
+      case Content _ -> {}
     }
   }
 

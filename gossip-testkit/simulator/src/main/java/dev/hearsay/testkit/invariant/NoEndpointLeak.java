@@ -43,7 +43,7 @@ final class NoEndpointLeak extends Invariant {
           Stream.concat(response.alive().stream(), response.dead().stream())
               .flatMap(element -> leakIn(simulation.decode(element)).stream())
               .findFirst();
-      case Content ignored -> Optional.empty();
+      case Content _ -> Optional.empty();
     };
   }
 

@@ -35,7 +35,7 @@ final class NoOutputAfterStop extends Invariant {
   @Override
   public void stepped(SimulatedNode node, Input input) {
     if ((node.isRunning() && node.hasStopped())
-        || (input instanceof Input.Commanded(long ignored, Input.Command.Stop(var timeout))
+        || (input instanceof Input.Commanded(long _, Input.Command.Stop(var timeout))
             && timeout.isZero())) {
       stopped.add(node.name());
     }

@@ -60,7 +60,7 @@ final class NoStaleRelay extends Invariant {
   }
 
   private void relayed(String from, String to, Content.AliveMessage alive) {
-    Map<Pair, PeerTime> times = relayed.computeIfAbsent(from, ignored -> new HashMap<>());
+    Map<Pair, PeerTime> times = relayed.computeIfAbsent(from, _ -> new HashMap<>());
     Pair pair = new Pair(to, alive.author());
     PeerTime former = times.get(pair);
     if (former != null && former.compareTo(alive.time()) >= 0) {

@@ -61,7 +61,7 @@ final class OnlyVerifiedIsRelayed extends Invariant {
 
   private void check(SentMessage sent, SignedMessage message) {
     switch (message.content()) {
-      case Content.AliveMessage(var member, PeerTime time, var ignored) ->
+      case Content.AliveMessage(var member, PeerTime time, var _) ->
           check(sent, message.envelope().key(), member.pkiId(), time, alive);
       case Content.StateInfo state ->
           check(sent, message.envelope().key(), state.pkiId(), state.time(), stateInfos);
@@ -71,7 +71,7 @@ final class OnlyVerifiedIsRelayed extends Invariant {
         checkAll(sent, response.dead());
       }
       case Content.StateInfoSnapshot snapshot -> checkAll(sent, snapshot.elements());
-      case Content ignored -> {}
+      case Content _ -> {}
     }
   }
 
@@ -86,7 +86,7 @@ final class OnlyVerifiedIsRelayed extends Invariant {
       PeerTime time,
       Map<PkiId, SentStatements> statements) {
     if (author.equals(sent.sender().pkiId())) {
-      statements.computeIfAbsent(author, ignored -> new SentStatements()).add(statement, time);
+      statements.computeIfAbsent(author, _ -> new SentStatements()).add(statement, time);
       return;
     }
     SentStatements ofAuthor = statements.get(author);

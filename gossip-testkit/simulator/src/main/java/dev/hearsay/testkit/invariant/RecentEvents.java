@@ -39,7 +39,7 @@ final class RecentEvents implements SimulationListener {
     if (isPerMessageEvent(event)) {
       return;
     }
-    Deque<TimedEvent> events = byNode.computeIfAbsent(node.name(), ignored -> new ArrayDeque<>());
+    Deque<TimedEvent> events = byNode.computeIfAbsent(node.name(), _ -> new ArrayDeque<>());
     events.add(new TimedEvent(simulation.elapsed(), event));
     if (events.size() > KEPT) {
       events.remove();

@@ -102,7 +102,7 @@ public final class RecoverableBlocks implements SimulationListener {
   }
 
   private History history(SimulatedNode node) {
-    return histories.computeIfAbsent(node.name(), ignored -> new History());
+    return histories.computeIfAbsent(node.name(), _ -> new History());
   }
 
   @Override
@@ -112,7 +112,7 @@ public final class RecoverableBlocks implements SimulationListener {
           history(node)
               .received()
               .put(new Block(delivered.channel(), delivered.number()), simulation.elapsed());
-      case BlocksSkipped(ChannelId channel, long below, long ignored) ->
+      case BlocksSkipped(ChannelId channel, long below, long _) ->
           history(node).skips().add(new Skip(channel, below, simulation.elapsed()));
       case ChannelLeft(ChannelId channel) -> {
         history(node).received().keySet().removeIf(block -> block.channel().equals(channel));

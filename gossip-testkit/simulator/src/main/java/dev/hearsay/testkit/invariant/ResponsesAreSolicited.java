@@ -52,7 +52,7 @@ final class ResponsesAreSolicited extends Invariant {
   }
 
   private Set<Long> openRequests(SimulatedNode node) {
-    return open.computeIfAbsent(node.name(), ignored -> BoundedCollections.set(MAX_OPEN));
+    return open.computeIfAbsent(node.name(), _ -> BoundedCollections.set(MAX_OPEN));
   }
 
   @Override

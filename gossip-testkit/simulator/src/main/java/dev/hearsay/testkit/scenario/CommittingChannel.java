@@ -84,10 +84,10 @@ final class CommittingChannel extends ChannelUnderTest {
     Map<OrgId, List<Endpoint>> endpoints = new LinkedHashMap<>();
     for (SimulatedHost host : hosts) {
       SimulatedNode node = host.node();
-      members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
+      members.computeIfAbsent(node.org(), _ -> new ArrayList<>()).add(node);
       Endpoint external = node.self().externalEndpoint();
       if (!external.isNone()) {
-        endpoints.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(external);
+        endpoints.computeIfAbsent(node.org(), _ -> new ArrayList<>()).add(external);
       }
     }
     this.plan = drawPlan(blocks.count());

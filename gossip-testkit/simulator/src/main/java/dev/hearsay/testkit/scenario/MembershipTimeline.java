@@ -96,9 +96,9 @@ final class MembershipTimeline implements SimulationListener {
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
     switch (event) {
-      case GossipEvent.MemberAlive(var peer, var ignored, var ignored2) -> add(node, peer);
-      case GossipEvent.MemberDead(var peer, var ignored, var ignored2) -> remove(node, peer);
-      case GossipEvent.MemberForgotten(var peer, var ignored) -> remove(node, peer);
+      case GossipEvent.MemberAlive(var peer, var _, var _) -> add(node, peer);
+      case GossipEvent.MemberDead(var peer, var _, var _) -> remove(node, peer);
+      case GossipEvent.MemberForgotten(var peer, var _) -> remove(node, peer);
       default -> {}
     }
   }
@@ -121,7 +121,7 @@ final class MembershipTimeline implements SimulationListener {
   }
 
   private void removeObserver(PkiId peer) {
-    observers.computeIfPresent(peer, (ignored, count) -> count == 1 ? null : count - 1);
+    observers.computeIfPresent(peer, (_, count) -> count == 1 ? null : count - 1);
     known -= running.containsKey(peer) ? 1 : 0;
   }
 

@@ -78,7 +78,7 @@ public final class Scenario {
 
   /** Creates a scenario without starting it. All nodes use {@code codec}. */
   public Scenario(ScenarioSettings settings, MessageCodec codec) {
-    this(settings, codec, ignored -> {});
+    this(settings, codec, _ -> {});
   }
 
   /**

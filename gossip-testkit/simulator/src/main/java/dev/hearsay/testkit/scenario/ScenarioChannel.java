@@ -128,7 +128,7 @@ final class ScenarioChannel extends ChannelUnderTest {
   /** Makes a node a member, which allows the node to join the channel from now on. */
   void admit(SimulatedNode node) {
     ledgers.put(node.name(), new Ledger());
-    members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
+    members.computeIfAbsent(node.org(), _ -> new ArrayList<>()).add(node);
   }
 
   /**
@@ -233,7 +233,7 @@ final class ScenarioChannel extends ChannelUnderTest {
 
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
-    if (event instanceof GossipEvent.ChannelConfigured(ChannelId channel, long ignored)
+    if (event instanceof GossipEvent.ChannelConfigured(ChannelId channel, long _)
         && channel.equals(name)) {
       simulation.plan(Duration.ZERO, () -> joined(node));
     }

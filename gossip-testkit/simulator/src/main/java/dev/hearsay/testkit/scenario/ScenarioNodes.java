@@ -62,7 +62,7 @@ final class ScenarioNodes {
   }
 
   private List<SimulatedNode> nodes(int org) {
-    return organizations.computeIfAbsent(org(org), ignored -> new ArrayList<>());
+    return organizations.computeIfAbsent(org(org), _ -> new ArrayList<>());
   }
 
   /**

@@ -20,8 +20,7 @@ final class TraceHash {
     mix(elapsedNanos);
     mix(node.hashCode());
     if (input
-        instanceof
-        Input.Received(var link, Decoded.Value<SignedMessage>(var message), int ignored)) {
+        instanceof Input.Received(var link, Decoded.Value<SignedMessage>(var message), int _)) {
       mix(link.number());
       mix(message.envelope().hashCode());
     } else {

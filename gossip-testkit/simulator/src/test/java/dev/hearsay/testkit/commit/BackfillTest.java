@@ -84,7 +84,7 @@ final class BackfillTest {
   void backfillTakesWhatAPeerHasAndResumesWhenASourceAppears() {
     SimulatedCommitter leader = leaderWithHistory(OLD_BLOCKS, 10);
     restart(leader);
-    network.serve(leader, number -> network.chain.block(number).filter(ignored -> number >= 100));
+    network.serve(leader, number -> network.chain.block(number).filter(_ -> number >= 100));
     SimulatedCommitter late = network.startAtLatest("late", ORG1);
 
     network.simulation.run(Duration.ofMinutes(10));
@@ -105,7 +105,7 @@ final class BackfillTest {
 
   @Test
   void signedBlockFromAnotherChainIsNotStored() {
-    assertNotStored(ignored ->
+    assertNotStored(_ ->
         network
             .simulation
             .authority()

@@ -170,7 +170,7 @@ final class LargeTransferTest {
     simulation.run(T.minusSeconds(2));
     SimulatedNode sender = largeSenders.getFirst();
 
-    var ignored = sender.pause();
+    var _ = sender.pause();
     simulation.limitUplink(sender, bytesPerSecond);
 
     assertThat(network.await(() -> late.node().view().dead().size() == 1))

@@ -85,7 +85,7 @@ final class OrdererOutageSweepTest {
   void leaderThatCannotReachAnOrdererSaysWhichAndWhy() {
     CommittingNetwork network = new CommittingNetwork(false);
     SimulatedCommitter leader = network.startAtGenesis("leader1", CommittingNetwork.ORG1);
-    var ignored = leader.orderers().losePackets();
+    var _ = leader.orderers().losePackets();
 
     network.simulation.run(Duration.ofSeconds(30));
 

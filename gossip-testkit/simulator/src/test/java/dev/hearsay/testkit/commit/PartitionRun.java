@@ -200,7 +200,7 @@ final class PartitionRun implements SimulationListener {
           firstContact = simulation.elapsed();
         }
       }
-      case GossipEvent.MemberAlive ignored -> lastReturn = simulation.elapsed();
+      case GossipEvent.MemberAlive _ -> lastReturn = simulation.elapsed();
       default -> {}
     }
   }

@@ -238,7 +238,7 @@ final class RecoveryRun implements CommitObserver {
   /** Makes the first nodes drop the messages of one kind that they would send. */
   RecoveryRun withholding(int count, Predicate<Content> isDropped) {
     for (SimulatedCommitter each : nodes.subList(0, count)) {
-      var ignored =
+      var _ =
           each.node().discardOutbound(sent -> isDropped.test(simulation.decode(sent).content()));
     }
     return this;

@@ -38,7 +38,7 @@ final class TrustTest {
   }
 
   private void publishForgery(long number, boolean configures) {
-    var ignored = channelOf(leader).publish(number, network.chain.forge(number, configures));
+    var _ = channelOf(leader).publish(number, network.chain.forge(number, configures));
     network.await(() -> provenHeight() == number + 1);
   }
 
@@ -109,7 +109,7 @@ final class TrustTest {
     network.awaitHeight(leader);
     leader.node().kill();
     network.start(leader);
-    network.serve(leader, number -> network.chain.block(number).filter(ignored -> number >= 13));
+    network.serve(leader, number -> network.chain.block(number).filter(_ -> number >= 13));
     return network.start(member);
   }
 

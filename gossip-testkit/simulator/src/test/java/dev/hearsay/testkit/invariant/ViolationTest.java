@@ -50,7 +50,7 @@ class ViolationTest {
   void repeatedViolationsOfAnInvariantAreOneLineEach() {
     InvariantFixture fixture = new InvariantFixture();
     Violation.Run run = new Violation.Run(4_711, new FaultSchedule(List.of(LOSS)), "replay");
-    Invariants invariants = new Invariants(fixture.simulation, fixture, () -> run, ignored -> {});
+    Invariants invariants = new Invariants(fixture.simulation, fixture, () -> run, _ -> {});
     emit(invariants, fixture.node, height(1));
 
     invariants.report("the rule", "the detail", "node");

@@ -125,10 +125,7 @@ class BlockFormatContractTest {
     public Optional<Long> configSequence(Bytes block) {
       return switch (bug) {
         case USES_THE_BLOCK_NUMBER_AS_THE_SEQUENCE ->
-            correct
-                .configSequence(block)
-                .flatMap(ignored -> summarize(block))
-                .map(BlockSummary::number);
+            correct.configSequence(block).flatMap(_ -> summarize(block)).map(BlockSummary::number);
         case THROWS_FOR_A_DAMAGED_SEQUENCE -> configuration(block).map(ChannelConfig::sequence);
         case null, default -> correct.configSequence(block);
       };

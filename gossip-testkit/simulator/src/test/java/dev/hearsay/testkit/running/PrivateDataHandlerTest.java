@@ -238,7 +238,7 @@ class PrivateDataHandlerTest {
   void dataThatAreNotKeptAreRefusedWithTheReason() {
     Bytes configs = Bytes.utf8("somebody");
     Bytes rwset = Bytes.utf8("content");
-    try (PrivateDataHandler ignored = handle(store)) {
+    try (PrivateDataHandler _ = handle(store)) {
       assertRefused("missing part", push(CHANNEL, data(SECRETS, "tx1", Bytes.EMPTY, configs)));
       assertRefused("missing part", push(CHANNEL, data(SECRETS, "", rwset, configs)));
       assertRefused(

@@ -35,7 +35,7 @@ final class StrictPeer {
     node.acceptPassThrough(
             MessageFilter.<IncomingMessage>everything().saying(RemoteStateRequest.class))
         .consume(this::answer);
-    var ignored = node.updateLedgerHeight(height, CHANNEL);
+    var _ = node.updateLedgerHeight(height, CHANNEL);
   }
 
   synchronized long height() {
@@ -62,7 +62,7 @@ final class StrictPeer {
     long asked = ((RemoteStateRequest) request.content()).first();
     List<Payload> blocks =
         asked < height ? List.of(new Payload(asked, Bytes.utf8("block"), List.of())) : List.of();
-    var ignored =
+    var _ =
         request.respond(
             new GossipMessage(
                 request.received().signed().message().nonce(),

@@ -28,7 +28,7 @@ class SeedNamesTest {
   void addedNodesJoinWhicheverNodesHang(long seed) {
     Group group = new Group(seed);
     for (SimulatedNode hung : group.some()) {
-      var ignored = hung.pause();
+      var _ = hung.pause();
       group.nodes.remove(hung);
     }
 

@@ -104,7 +104,7 @@ final class MembershipTimesTest {
     nodes.removeAll(frozen);
 
     frozen.forEach(subject -> {
-      var ignored = subject.pause();
+      var _ = subject.pause();
     });
     simulation.run(Duration.ofSeconds(31));
 

@@ -138,8 +138,7 @@ class ModelComparisonTest {
     @Override
     public void emitted(SimulatedNode node, GossipEvent event) {
       if (event instanceof BlockDelivered block && block.route() != BlockRoute.PULLED) {
-        Map<PkiId, Integer> rounds =
-            blocks.computeIfAbsent(block.number(), ignored -> new HashMap<>());
+        Map<PkiId, Integer> rounds = blocks.computeIfAbsent(block.number(), _ -> new HashMap<>());
         rounds.put(node.pkiId(), rounds.getOrDefault(block.from(), -1) + 1);
       }
     }

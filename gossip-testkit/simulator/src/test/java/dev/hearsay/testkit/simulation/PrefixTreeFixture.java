@@ -63,7 +63,7 @@ abstract class PrefixTreeFixture {
           public void emitted(SimulatedNode node, GossipEvent event) {
             if (event instanceof BlockDelivered block) {
               delivered
-                  .computeIfAbsent(block.number(), ignored -> new LinkedHashMap<>())
+                  .computeIfAbsent(block.number(), _ -> new LinkedHashMap<>())
                   .putIfAbsent(node, simulation.elapsed());
             }
           }

@@ -133,7 +133,7 @@ class RandomMessagesTest {
       long nonce = hellos.getLast().nonce();
       List<Bytes> names = ScriptedMessages.names(1, 1 + generator.below(30));
       return switch (content) {
-        case Content.DataDigest ignored -> new Content.DataDigest(nonce, names, PullType.BLOCK);
+        case Content.DataDigest _ -> new Content.DataDigest(nonce, names, PullType.BLOCK);
         case Content.DataUpdate update ->
             new Content.DataUpdate(nonce, update.data(), PullType.BLOCK);
         default -> content;

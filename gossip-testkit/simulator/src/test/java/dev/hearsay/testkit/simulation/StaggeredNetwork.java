@@ -67,7 +67,7 @@ final class StaggeredNetwork {
   /** Freezes the node instead of killing it, because a closed port would refuse connections. */
   void vanish(SimulatedNode node) {
     nodes.remove(node);
-    var ignored = node.pause();
+    var _ = node.pause();
     nodes.forEach(other -> dropPackets(node.name(), other.name()));
   }
 

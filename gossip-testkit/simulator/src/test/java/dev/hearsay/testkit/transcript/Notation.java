@@ -31,7 +31,7 @@ record Notation(Simulation simulation) {
       case Content.MembershipResponse(List<Envelope> alive, List<Envelope> dead) ->
           "mem_res nonce=%s alive=%s dead=%s".formatted(nonce, items(alive), items(dead));
       case Content.StateInfo state -> "state_info " + item(state);
-      case Content.StateInfoPullRequest ignored -> "state_info_pull_req";
+      case Content.StateInfoPullRequest _ -> "state_info_pull_req";
       case Content.StateInfoSnapshot(List<Envelope> states) -> "state_snapshot " + items(states);
       case Content.DataMessage block -> "data_msg " + item(block);
       case Content.Pull pull -> of(pull);
@@ -53,7 +53,7 @@ record Notation(Simulation simulation) {
     return switch (pull) {
       case Content.GossipHello hello when pull.type() == PullType.BLOCK ->
           "hello" + nonce + " height=" + hello.metadata().toUtf8();
-      case Content.GossipHello ignored -> "hello" + nonce;
+      case Content.GossipHello _ -> "hello" + nonce;
       case Content.DataDigest offer -> "data_dig" + nonce + digests(pull, offer.digests());
       case Content.DataRequest request -> "data_req" + nonce + digests(pull, request.digests());
       case Content.DataUpdate update -> "data_update" + nonce + " data=" + items(update.data());

@@ -28,7 +28,7 @@ public final class InMemoryConfiguration {
 
   /** Passes {@code value} to one of the value parsers, which never throw. */
   public static void parseVariable(int key, String value) {
-    var ignored = KEYS.get(Math.floorMod(key, KEYS.size())).parser().parse(value);
+    var _ = KEYS.get(Math.floorMod(key, KEYS.size())).parser().parse(value);
   }
 
   /** The index of a key for {@link #parseVariable}. */

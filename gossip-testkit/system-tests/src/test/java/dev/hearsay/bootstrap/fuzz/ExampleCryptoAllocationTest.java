@@ -33,7 +33,7 @@ class ExampleCryptoAllocationTest {
   @BeforeAll
   static void generateKeys(@TempDir Path folder) {
     Path keys = folder.resolve("keys");
-    var ignored =
+    var _ =
         Cli.run(
             "crypto",
             "generate",

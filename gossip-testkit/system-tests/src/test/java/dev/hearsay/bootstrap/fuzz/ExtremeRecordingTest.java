@@ -37,7 +37,7 @@ class ExtremeRecordingTest {
       Path file =
           Files.write(folder.resolve("recording"), Recordings.file(List.of(changed.array())));
       try {
-        var ignored = Replay.of(file, new ProtobufCodec(), Replay.ALL);
+        var _ = Replay.of(file, new ProtobufCodec(), Replay.ALL);
       } catch (NoRecordingException rejected) {
         rejections.add(String.valueOf(rejected.getMessage()));
       }

@@ -120,9 +120,9 @@ class LedgerFilesFuzzTest {
   private static boolean isReadable(BlockLog log) {
     try {
       var unusedConfiguration = log.configuration();
-      var unusedFirst = log.read(log.first());
+      var _ = log.read(log.first());
       for (long back = 1; back <= 8; back++) {
-        var ignored = log.read(log.height() - back);
+        var _ = log.read(log.height() - back);
       }
       return true;
     } catch (UncheckedIOException damaged) {

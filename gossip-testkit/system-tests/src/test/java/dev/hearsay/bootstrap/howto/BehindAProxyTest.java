@@ -57,9 +57,9 @@ class BehindAProxyTest {
         new LocalNetwork(
             NetworkPlan.uniform(2, NODES / 2, TestTimers.shortIntervals()),
             new LocalWiring(new ProxiedLinks(proxyTls.resolve("ca.crt")), new BcCryptoSource()),
-            ignored -> List.of(),
+            _ -> List.of(),
             null)) {
-      long ignored = network.start();
+      long _ = network.start();
       var blocks = network.blockMaker();
       await().atMost(TIMEOUT).until(() -> network.channelProgress().isComplete());
       network.publish(blocks.apply(3 << 20)).toCompletableFuture().join();

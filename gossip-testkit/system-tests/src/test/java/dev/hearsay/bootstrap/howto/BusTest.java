@@ -46,7 +46,7 @@ class BusTest {
   private final Bus bus = new Bus(first, "cache", received::add, key -> key);
 
   private GossipService start(String name, OrgId org) {
-    GossipService node = nodes.start(name, org, NodeSettings.defaults(), ignored -> {});
+    GossipService node = nodes.start(name, org, NodeSettings.defaults(), _ -> {});
     node.connect(new Seed.Anchor(Endpoint.of("a", 7051), ORG));
     return node;
   }
@@ -86,7 +86,7 @@ class BusTest {
 
   @Test
   void concurrentQuestionsGetTheirOwnAnswers() throws Exception {
-    new Bus(start("b", ORG), "cache", ignored -> {}, key -> Bytes.utf8("value " + key.toUtf8()));
+    new Bus(start("b", ORG), "cache", _ -> {}, key -> Bytes.utf8("value " + key.toUtf8()));
     NetworkMember other = awaitInstances(1);
 
     var answers = IntStream.range(0, 50).mapToObj(i -> bus.ask(other, Bytes.utf8("" + i))).toList();
@@ -98,7 +98,7 @@ class BusTest {
 
   @Test
   void callbackMayWaitForAnotherAnswer() throws Exception {
-    new Bus(start("b", ORG), "cache", ignored -> {}, key -> key);
+    new Bus(start("b", ORG), "cache", _ -> {}, key -> key);
     NetworkMember other = awaitInstances(1);
 
     for (int i = 0; i < 500; i++) { // The answer and the acknowledgment race.
@@ -113,7 +113,7 @@ class BusTest {
     new Bus(
         start("b", ORG),
         "cache",
-        ignored -> {},
+        _ -> {},
         key -> {
           nodes.network.separate("a", "b");
           return key;
@@ -130,8 +130,8 @@ class BusTest {
     new Bus(
         start("b", ORG),
         "cache",
-        ignored -> {},
-        ignored -> {
+        _ -> {},
+        _ -> {
           throw new IllegalStateException("the database is down");
         });
 

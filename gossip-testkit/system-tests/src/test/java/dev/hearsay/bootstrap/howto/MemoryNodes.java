@@ -25,7 +25,7 @@ final class MemoryNodes implements AutoCloseable {
   private final Closer closer = new Closer();
 
   GossipService start(String name, OrgId org) {
-    return start(name, org, NodeSettings.defaults().faster(10), ignored -> {});
+    return start(name, org, NodeSettings.defaults().faster(10), _ -> {});
   }
 
   GossipService start(String name, OrgId org, NodeSettings settings, GossipMetrics listener) {

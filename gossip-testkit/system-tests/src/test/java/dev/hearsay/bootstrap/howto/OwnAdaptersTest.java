@@ -58,7 +58,7 @@ class OwnAdaptersTest {
         };
 
     try (NodeRuntime runtime = new NodeRuntime();
-        GossipService ignored = start(keys.peer(0), first, listener, runtime);
+        GossipService _ = start(keys.peer(0), first, listener, runtime);
         GossipService secondNode = start(keys.peer(1), second, event -> {}, runtime)) {
       secondNode.connect(new Seed.Bootstrap(first));
 

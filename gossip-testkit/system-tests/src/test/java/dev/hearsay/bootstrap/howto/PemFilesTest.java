@@ -199,7 +199,7 @@ class PemFilesTest {
     Path bundle = DraftCertificate.write(directory, List.of(ca));
 
     try (var log = new LogCapture("hearsay.node");
-        var ignored = embedded(certificate, leaf.writeKey(directory), bundle)) {
+        var _ = embedded(certificate, leaf.writeKey(directory), bundle)) {
       await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->

@@ -157,7 +157,7 @@ final class RefusedCertificatesTest {
   void memberThatReturnsWithABadCertificateIsExplained() {
     EmbeddedNode good = closer.register(node("shop", GOOD, ROOT).start());
     String address = "localhost:" + TestPorts.next();
-    try (var ignored =
+    try (var _ =
         node("shop", ISSUER.leaf("before"), ROOT)
             .endpoint(address)
             .bootstrap(good.endpoint())

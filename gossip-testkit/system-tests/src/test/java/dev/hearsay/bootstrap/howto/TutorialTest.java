@@ -120,8 +120,8 @@ class TutorialTest {
 
   private String withFreePorts(String text) {
     return PORT.matcher(text)
-        .replaceAll(port ->
-            freePorts.computeIfAbsent(port.group(), ignored -> String.valueOf(TestPorts.next())));
+        .replaceAll(
+            port -> freePorts.computeIfAbsent(port.group(), _ -> String.valueOf(TestPorts.next())));
   }
 
   private void run(String commands) {

@@ -123,7 +123,7 @@ class UseTheServiceTest {
               }
             });
 
-    try (var ignored = start(module)) {
+    try (var _ = start(module)) {
       await().until(() -> signatures.get() > 0);
     }
   }

@@ -81,10 +81,10 @@ final class BftNetwork implements NetworkPerClass.TestNetwork {
             "ORG2_ANCHOR", nodes.getFirst().endpoint().port()));
     nodes.forEach(HearsayPeer::start);
     ordering.start();
-    var ignored = ConfigurationTemplate.write("core.yaml", folder, Map.of("FOLDER", folder));
+    var _ = ConfigurationTemplate.write("core.yaml", folder, Map.of("FOLDER", folder));
     peers.forEach(peer -> peer.start(settings()));
     peers.forEach(peer -> peer.join(ordering.genesisFile()));
-    var unusedSender = sender();
+    var _ = sender();
   }
 
   private Map<String, String> settings() {

@@ -36,8 +36,8 @@ class BusInteropTest {
     List<Bytes> events = new CopyOnWriteArrayList<>();
     try (GossipService a = start(network);
         GossipService b = start(network)) {
-      Bus bus = new Bus(a, "cache", ignored -> {}, text -> text);
-      new Bus(b, "cache", events::add, ignored -> Bytes.utf8("value"));
+      Bus bus = new Bus(a, "cache", _ -> {}, text -> text);
+      new Bus(b, "cache", events::add, _ -> Bytes.utf8("value"));
       await().atMost(TIMEOUT).until(() -> bus.instances().size() == 1 && a.peers().size() > 1);
 
       AckReport report = Await.result(bus.broadcast(key), TIMEOUT);

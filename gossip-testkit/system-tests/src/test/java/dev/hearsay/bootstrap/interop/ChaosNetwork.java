@@ -147,7 +147,7 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
               ordering.members(1),
               ordering.members(2)));
       List<Bytes> blocks = new ArrayList<>();
-      fetch(BACKFILLED, JOIN_BLOCK, JOIN_BLOCK + 1, (block, ignored) -> blocks.add(block));
+      fetch(BACKFILLED, JOIN_BLOCK, JOIN_BLOCK + 1, (block, _) -> blocks.add(block));
       Files.write(joinBlock(BACKFILLED), blocks.getFirst().toArray());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -29,7 +29,7 @@ class EmbeddedDeliveryInteropTest {
     network.addBlocks(5);
     List<Long> received = new CopyOnWriteArrayList<>();
 
-    try (EmbeddedNode ignored =
+    try (EmbeddedNode _ =
         node(network)
             .channel(network.genesis(), block -> received.add(block.number()))
             .fetchFromOrderers()
@@ -48,7 +48,7 @@ class EmbeddedDeliveryInteropTest {
 
   @FabricTest
   void programTakesPartInTheElection(FabricNetwork network) {
-    try (EmbeddedNode ignored =
+    try (EmbeddedNode _ =
         node(network)
             .channel(network.genesis())
             .fetchFromOrderersIfElected(ElectionSettings.defaults())

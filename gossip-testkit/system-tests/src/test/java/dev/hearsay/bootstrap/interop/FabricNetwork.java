@@ -80,7 +80,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
     ordering.writeGenesis(
         Map.of("ORG1_ANCHOR", peer(1, 0).port(), "ORG2_ANCHOR", peer(2, 0).port()));
     ordering.start();
-    var ignored = ConfigurationTemplate.write("core.yaml", folder, Map.of("FOLDER", folder));
+    var _ = ConfigurationTemplate.write("core.yaml", folder, Map.of("FOLDER", folder));
     writeBuilder();
     for (int i = 0; i < peers.size(); i++) {
       peers.get(i).startWithBootstrap(peers.get(i ^ 1));
@@ -246,7 +246,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
    */
   UnaryOperator<ConfigGroup.Builder> adding(
       Organization organization, Path draft, Endpoint... anchors) {
-    var ignored =
+    var _ =
         ChannelFile.create(
             draft,
             new NewChannel(

@@ -50,7 +50,7 @@ final class LatencyProxy implements AutoCloseable {
 
   /** Starts a task. An exception only means that a connection or the proxy has been closed. */
   private void start(Task task) {
-    var ignored =
+    var _ =
         threads.submit(() -> {
           task.run();
           return task;
@@ -76,7 +76,7 @@ final class LatencyProxy implements AutoCloseable {
       for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
         byte[] chunk = Arrays.copyOf(buffer, count);
         room.acquire();
-        var ignored =
+        var _ =
             writer.schedule(
                 () -> {
                   room.release();

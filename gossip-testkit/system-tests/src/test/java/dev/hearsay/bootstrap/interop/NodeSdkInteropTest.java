@@ -14,7 +14,7 @@ class NodeSdkInteropTest {
   @FabricTest
   @ExtendWith(NodeSdkApplication.Needed.class)
   void nodeSdkWorksWhileNodesAreAddedStoppedAndRestarted(FabricNetwork network) throws IOException {
-    try (SecretsChaincode ignored = SecretsChaincode.deploy(network);
+    try (SecretsChaincode _ = SecretsChaincode.deploy(network);
         HearsayPeer first = HearsayPeer.internal(network, 1);
         NodeSdkApplication application = new NodeSdkApplication(network)) {
       awaitPush(network, first);

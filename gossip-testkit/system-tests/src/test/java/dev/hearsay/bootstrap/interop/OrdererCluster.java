@@ -118,7 +118,7 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   private static void start(FabricOrderer orderer, boolean requiresClientCertificates) {
     Map<String, Object> values = new HashMap<>(orderer.values());
     values.put("CLIENT_CERTIFICATES", requiresClientCertificates);
-    var ignored = ConfigurationTemplate.write("orderer.yaml", orderer.folder(), values);
+    var _ = ConfigurationTemplate.write("orderer.yaml", orderer.folder(), values);
     orderer.start();
   }
 
@@ -136,7 +136,7 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
     values.putAll(FabricOrderer.channelValues(ordering, consensus));
     values.put("ORG1_MSP", members(1).mspFolder());
     values.put("ORG2_MSP", members(2).mspFolder());
-    var ignored = ConfigurationTemplate.write("configtx.yaml", folder, values);
+    var _ = ConfigurationTemplate.write("configtx.yaml", folder, values);
     programs.writeGenesis(folder, CHANNEL, block);
   }
 

@@ -18,7 +18,7 @@ final class PeriodicSender implements AutoCloseable {
 
   static PeriodicSender start(Runnable action) {
     PeriodicSender sender = new PeriodicSender();
-    var ignored =
+    var _ =
         sender.executor.scheduleAtFixedRate(
             () -> {
               action.run();

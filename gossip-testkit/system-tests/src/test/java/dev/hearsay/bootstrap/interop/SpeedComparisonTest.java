@@ -149,7 +149,7 @@ class SpeedComparisonTest {
         ChildProcess process = process(source, "CURRENT_RELEASE", ordering.genesisFile()).start()) {
       awaitBlocks(source, process, ordering.height());
       HearsayPeer follower = node(2, Role.FOLLOWER, proxy.endpoint());
-      try (LatencyProxy ignored = advertiseProxy(follower)) {
+      try (LatencyProxy _ = advertiseProxy(follower)) {
         return List.of(
             compare("catch-up from a peer", follower, ordering.genesisFile()),
             compare("backfill from a peer", follower, latest));

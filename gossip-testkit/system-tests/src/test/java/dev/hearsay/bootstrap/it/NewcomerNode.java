@@ -97,7 +97,7 @@ final class NewcomerNode implements AutoCloseable {
 
   private void handle(GossipMessage message) {
     switch (message.content()) {
-      case Content.MembershipRequest ignored -> {
+      case Content.MembershipRequest _ -> {
         var response = new Content.MembershipResponse(List.of(heartbeat()), List.of());
         send(GossipMessage.of(message.nonce(), response));
       }

@@ -67,7 +67,7 @@ class LateMapTest {
           "window.changes = 0; new MutationObserver(() => changes++).observe(connection, {"
               + " childList: true })");
 
-      long ignored = network.start();
+      long _ = network.start();
       await().atMost(TIMEOUT).until(() -> network.channelProgress().isComplete());
       network.kill("peer1.org1");
       network.kill("peer2.org1");

@@ -73,7 +73,7 @@ class MapPicturesTest {
             new LocalNetwork(
                 plan, new LocalWiring(links, new BcCryptoSource()), slot -> List.of(), feed);
         MapServer server = MapServer.start(0, MapRoutes.of("demo", network.observed(), feed))) {
-      long ignored = network.start();
+      long _ = network.start();
       await().atMost(Duration.ofMinutes(1)).until(() -> network.channelProgress().isComplete());
       var blocks = network.blockMaker();
       for (int i = 0; i < EARLIER_BLOCKS; i++) {
@@ -83,7 +83,7 @@ class MapPicturesTest {
       await().atMost(Duration.ofMinutes(1)).until(() -> network.membershipProgress().isComplete());
       page.open(URI.create(server.url()));
       page.awaitText("connection", "Live");
-      var unusedBlock = network.publish(blocks.apply(1024));
+      var _ = network.publish(blocks.apply(1024));
       page.awaitText("nodes", " ms");
 
       save("demo");

@@ -74,7 +74,7 @@ class AdminAccessTest {
 
   @Test
   void commandsOnTheSameMachineNeedNoCredentials() {
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       assertThat(askAt("127.0.0.1", "channels")).contains("mychannel");
       assertThat(askAt("0.0.0.0", "channels")).contains("mychannel");
       assertThat(askAt("127.0.0.1", "channel", "join", blockOf("other"))).contains("other: joined");
@@ -89,7 +89,7 @@ class AdminAccessTest {
     if (!hasDataDirectory) {
       Files.writeString(temporary.resolve("data"), "not a directory");
     }
-    try (CommandInThread ignored = node();
+    try (CommandInThread _ = node();
         HttpClient client = HttpClient.newHttpClient()) {
       assertThat(statusOf(client, "GET /members", "Bearer")).isEqualTo(200);
       assertThat(statusOf(client, "GET /logspec", "Bearer")).isEqualTo(200);
@@ -126,7 +126,7 @@ class AdminAccessTest {
 
   @Test
   void deletedTokenIsWrittenAgain() throws IOException {
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       Files.delete(token());
 
       assertThat(ask("log", "a=nonsense")).contains("valid level");
@@ -136,7 +136,7 @@ class AdminAccessTest {
   /** Behind a sidecar proxy, every client has a loopback address. */
   @Test
   void loopbackAddressIsNotEnough() throws Exception {
-    try (CommandInThread ignored = node();
+    try (CommandInThread _ = node();
         HttpClient client = HttpClient.newHttpClient()) {
       String forAnotherAddress =
           AdminProof.fromFile(
@@ -162,7 +162,7 @@ class AdminAccessTest {
       disabledReason = "needs POSIX permissions")
   void tokenIsPrivateAndLastsAsLongAsTheNode() throws IOException {
     Path token;
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       token = token();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(token)))
           .isEqualTo("rw-------");
@@ -173,7 +173,7 @@ class AdminAccessTest {
   @Test
   @Tag("smoke")
   void withoutTlsOrTheTokenOnlyPublishingIsPossible() throws IOException {
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       // The node would write a deleted token again.
       Path token = token();
       Files.delete(token);
@@ -188,7 +188,7 @@ class AdminAccessTest {
   @Test
   void publicInterfaceShowsTheStateWithoutTls() {
     folder.with("hearsay.adminPublic", "true");
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       assertThat(ask("status")).startsWith("peer0.org1 (");
     }
   }
@@ -200,7 +200,7 @@ class AdminAccessTest {
         .with("operations.tls.cert.file", tls.resolve("server.crt").toString())
         .with("operations.tls.key.file", tls.resolve("server.key").toString())
         .with("operations.tls.clientRootCAs.files", "[" + tls.resolve("ca.crt") + "]");
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       assertThat(ask("status")).startsWith("hearsay: ");
       assertThat(askWithCertificate("status")).startsWith("peer0.org1 (");
       assertThat(ask("channel", "leave", "mychannel")).startsWith("hearsay: ");

@@ -74,7 +74,7 @@ class BlockGossipTest {
         int expected = blocks;
         orderer.append(maker.next("payment").serialized());
         try (LogCapture log = new LogCapture("dev.hearsay")) {
-          try (var ignored = node(keys, 0, genesis).fetchFromOrderers().metrics(ofLeader).start()) {
+          try (var _ = node(keys, 0, genesis).fetchFromOrderers().metrics(ofLeader).start()) {
             await().atMost(TIMEOUT).until(() -> routes(ofLeader).size() == expected);
           }
 
@@ -95,7 +95,7 @@ class BlockGossipTest {
           BlockMaker.open(
               "OrdererMSP", keys.orderer().resolveSibling(""), genesis, keys.signatures());
       try (EmbeddedNode leader = role.apply(node(keys, 0, genesis)).metrics(ofLeader).start();
-          EmbeddedNode ignored =
+          EmbeddedNode _ =
               node(keys, 1, genesis).bootstrap(leader.endpoint()).metrics(ofPeer).start()) {
         await().atMost(TIMEOUT).until(() -> !leader.service().peersOfChannel(CHANNEL).isEmpty());
         for (int i = 0; i < BLOCKS; i++) {

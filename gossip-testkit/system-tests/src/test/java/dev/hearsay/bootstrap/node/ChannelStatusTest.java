@@ -78,8 +78,7 @@ class ChannelStatusTest extends NodeFixture {
   @Test
   void ordererSendsBlocksThatNoPeerMaySend() {
     folder.with("peer.maxRecvMsgSize", "10000");
-    try (TestOrderer ignored =
-            SampleOrderer.sending(folder, genesis, maker.next(20_000).serialized());
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis, maker.next(20_000).serialized());
         Running leader = startWithAdmin()) {
       await()
           .atMost(TIMEOUT)
@@ -127,7 +126,7 @@ class ChannelStatusTest extends NodeFixture {
                     NewConfigurations::addPolicy,
                     List.of(folder.administrators().getLast())))
             .serialized();
-    try (TestOrderer ignored = SampleOrderer.sending(folder, genesis, refused);
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis, refused);
         Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel has stopped: block 1 of channel 'mychannel' has a configuration that was"
@@ -139,7 +138,7 @@ class ChannelStatusTest extends NodeFixture {
   @Test
   void everyPromisedKeyOfTheStateIsThere() throws IOException {
     SortedMap<String, String> keys = new TreeMap<>();
-    try (TestOrderer ignored = SampleOrderer.sending(folder, genesis);
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis);
         Running leader = startWithAdmin()) {
       configureFollower();
       try (Running follower = startWithAdmin()) {

@@ -76,10 +76,10 @@ class DefaultLedgerTest extends NodeFixture {
   @Test
   @Tag("smoke")
   void nodeContinuesAtItsHeightAfterARestart() throws Exception {
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       publish(3);
     }
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       assertThat(height()).isEqualTo(4);
       publish(1);
       assertThat(height()).isEqualTo(5);
@@ -90,7 +90,7 @@ class DefaultLedgerTest extends NodeFixture {
   @Test
   void nothingIsStoredIfItIsOff() throws Exception {
     folder.with("hearsay.ledger", "off");
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       publish(1);
     }
     assertThat(stored()).isEmpty();
@@ -98,7 +98,7 @@ class DefaultLedgerTest extends NodeFixture {
 
   @Test
   void joinBlockOfAnotherNetworkIsRefusedAndTheLedgerIsKept() throws Exception {
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       publish(2);
     }
     Path old = stored().getFirst();
@@ -127,7 +127,7 @@ class DefaultLedgerTest extends NodeFixture {
   /** Starts a node beside a file that it cannot use as its ledger, and publishes a block. */
   private void assertPutAside(Path unusable, String reason) throws Exception {
     try (LogCapture log = new LogCapture("hearsay.node");
-        CommandInThread ignored = node()) {
+        CommandInThread _ = node()) {
       assertThat(height()).isEqualTo(1);
       publish(1);
 
@@ -138,7 +138,7 @@ class DefaultLedgerTest extends NodeFixture {
 
   /** Where the node keeps the blocks of the channel. */
   private Path ledger() throws Exception {
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       assertThat(height()).isEqualTo(1);
     }
     return stored().getFirst();
@@ -186,7 +186,7 @@ class DefaultLedgerTest extends NodeFixture {
     Files.createDirectory(ledger);
 
     try (LogCapture log = new LogCapture("hearsay.node");
-        CommandInThread ignored = node()) {
+        CommandInThread _ = node()) {
       publish(1);
 
       assertThat(height()).isEqualTo(2);
@@ -199,7 +199,7 @@ class DefaultLedgerTest extends NodeFixture {
   @Test
   void ledgerThatAnotherNodeUsesIsLeftToIt() throws Exception {
     Path ledger = ledger();
-    try (BlockLog ignored = BlockLog.open(ledger, 0);
+    try (BlockLog _ = BlockLog.open(ledger, 0);
         LogCapture log = new LogCapture("hearsay.node");
         CommandInThread node = node()) {
       publish(1);
@@ -235,7 +235,7 @@ class DefaultLedgerTest extends NodeFixture {
       assertThat(height()).isEqualTo(6);
       assertThat(node.err()).isEmpty();
     }
-    try (CommandInThread ignored = node()) {
+    try (CommandInThread _ = node()) {
       assertThat(height()).isEqualTo(6);
     }
   }
@@ -268,7 +268,7 @@ class DefaultLedgerTest extends NodeFixture {
     Files.writeString(data, "a file");
 
     try (LogCapture log = new LogCapture("hearsay.node");
-        CommandInThread ignored = node()) {
+        CommandInThread _ = node()) {
       publish(1);
       assertThat(height()).isEqualTo(2);
       assertThat(log.contains("so blocks are not stored", 1)).isTrue();

@@ -51,7 +51,7 @@ class ExhaustedHeapTest {
 
     private static void leakAfterInput(NodeProcess node) {
       new Scanner(System.in, UTF_8).nextLine();
-      var ignored =
+      var _ =
           node.service().connect(new Seed.Bootstrap(Endpoint.of("127.0.0.1", TestPorts.next())));
       keepFull();
     }

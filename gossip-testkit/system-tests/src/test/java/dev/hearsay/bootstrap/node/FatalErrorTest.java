@@ -87,7 +87,7 @@ class FatalErrorTest extends NodeFixture {
     try (EmbeddedNode node = embeddedNode()) {
       assertThat(node.service().hasFailed()).isFalse();
 
-      var ignored =
+      var _ =
           node.service().connect(new Seed.Bootstrap(Endpoint.of("127.0.0.1", TestPorts.next())));
 
       assertFails(node.termination());

@@ -46,7 +46,7 @@ final class FaultyGateway implements AutoCloseable {
 
   /** Starts a task. An exception only means that a connection or the proxy has been closed. */
   private void start(Callable<?> task) {
-    var ignored = threads.submit(task);
+    var _ = threads.submit(task);
   }
 
   private boolean relay(Socket client) throws IOException, InterruptedException {

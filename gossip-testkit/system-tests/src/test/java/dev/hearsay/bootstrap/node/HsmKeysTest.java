@@ -139,7 +139,7 @@ class HsmKeysTest extends NodeFixture {
     folder.with("metrics.address", "127.0.0.1:" + port).with("peer.gossip.orgLeader", "true");
     useSilentOrderer();
     try (LogCapture log = new LogCapture("dev.hearsay.peer.delivery");
-        NodeProcess ignored = start(genesis("mychannel"))) {
+        NodeProcess _ = start(genesis("mychannel"))) {
       // Wait for the signatures of the start, so that the failure below is not one of theirs.
       awaitLog(log, "is not sending blocks", 1);
       SoftHsm.setConnected(false);
@@ -271,7 +271,7 @@ class HsmKeysTest extends NodeFixture {
     Path tokens = temporary.resolve("tokens");
     Path file = Files.createDirectories(tokens.resolve("locked")).resolve("generation");
     try (FileChannel token = FileChannel.open(Files.createFile(file), StandardOpenOption.WRITE);
-        FileLock ignored = token.lock();
+        FileLock _ = token.lock();
         ChildProcess node =
             Cli.process("node", "--config", config())
                 .environment(Map.of("SOFTHSM2_CONF", pipe.toString()))

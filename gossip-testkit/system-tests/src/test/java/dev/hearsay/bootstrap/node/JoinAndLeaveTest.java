@@ -133,7 +133,7 @@ class JoinAndLeaveTest extends NodeFixture {
   void leaveOverridesTheConfigurationUntilTheNextJoin() throws IOException {
     folder.with("hearsay.channelDirectory", "blocks");
     Files.copy(genesis("listed").file(), Files.createDirectory(directory).resolve("listed"));
-    try (NodeProcess ignored = start(genesis, genesis("other"))) {
+    try (NodeProcess _ = start(genesis, genesis("other"))) {
       assertThat(leave("mychannel").exitCode()).isZero();
       assertThat(leave("listed").exitCode()).isZero();
     }
@@ -150,7 +150,7 @@ class JoinAndLeaveTest extends NodeFixture {
 
   @Test
   void commandsCanBeRepeated() {
-    try (NodeProcess ignored = start(genesis)) {
+    try (NodeProcess _ = start(genesis)) {
       assertThat(join(genesis.file()).out()).contains("already joined");
     }
     try (NodeProcess node = start()) {
@@ -197,7 +197,7 @@ class JoinAndLeaveTest extends NodeFixture {
 
   @Test
   void damagedStoredBlockCostsOnlyItsChannel() throws IOException {
-    try (NodeProcess ignored = start()) {
+    try (NodeProcess _ = start()) {
       join(genesis.file());
       join(genesis("other").file());
     }
@@ -214,7 +214,7 @@ class JoinAndLeaveTest extends NodeFixture {
 
   @Test
   void blockLogAdmitsNoOtherChannel() {
-    try (NodeProcess ignored = start(withBlockLog(genesis, temporary.resolve("log")))) {
+    try (NodeProcess _ = start(withBlockLog(genesis, temporary.resolve("log")))) {
       leave("mychannel");
 
       assertRefused(join(genesis("other").file()), 1, "--block-log");
@@ -225,7 +225,7 @@ class JoinAndLeaveTest extends NodeFixture {
   @Test
   void newerBlockFromACommandReplacesTheConfiguredOne() throws IOException {
     folder.with("hearsay.ledger", "off");
-    try (NodeProcess ignored = start(genesis)) {
+    try (NodeProcess _ = start(genesis)) {
       leave("mychannel");
       join(after(genesis, NewConfigurations::addPolicy).file());
     }
@@ -280,7 +280,7 @@ class JoinAndLeaveTest extends NodeFixture {
   void blockOfAnotherChannelWithTheSameNameIsRefused() {
     Path other = temporary.resolve("namesake");
     ChannelFile.create(other, folder.newChannel("mychannel", folder.firstOrgInChannel()));
-    try (NodeProcess ignored = start(genesis)) {
+    try (NodeProcess _ = start(genesis)) {
       assertRefused(join(other), 1, "already in a different channel named 'mychannel'");
     }
   }
@@ -288,7 +288,7 @@ class JoinAndLeaveTest extends NodeFixture {
   @Test
   void configuredFileCanBeOverwrittenWithTheBlockForAJoin() throws IOException {
     Bytes newer = after(genesis, NewConfigurations::addPolicy).block();
-    try (NodeProcess ignored = start(genesis)) {
+    try (NodeProcess _ = start(genesis)) {
       Files.write(genesis.file(), newer.toArray());
 
       assertThat(join(genesis.file()).text()).contains("mychannel: joined");
@@ -318,7 +318,7 @@ class JoinAndLeaveTest extends NodeFixture {
     useSilentOrderer();
     electQuickly();
     RecordingMetrics events = new RecordingMetrics();
-    try (NodeProcess ignored = start(NodeOptions.joining(List.of()), events)) {
+    try (NodeProcess _ = start(NodeOptions.joining(List.of()), events)) {
       for (int round = 0; round < 2; round++) {
         join(genesis.file());
         await()
@@ -426,7 +426,7 @@ class JoinAndLeaveTest extends NodeFixture {
     Files.writeString(directory.resolve("README"), "not a block");
     useSilentOrderer();
     String config = config();
-    try (NodeProcess ignored = start(genesis("gone"))) {
+    try (NodeProcess _ = start(genesis("gone"))) {
       join(genesis.file());
       leave("gone");
 

@@ -31,7 +31,7 @@ class LeaderDeliveryTest extends NodeFixture {
   @Test
   void nodeThatNeverLeadsNamesTheKeysThatWouldChangeThat() {
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess ignored = startObserved()) {
+        NodeProcess _ = startObserved()) {
       assertThat(log.lines())
           .filteredOn(line -> line.contains("orderer"))
           .containsExactly(
@@ -65,7 +65,7 @@ class LeaderDeliveryTest extends NodeFixture {
 
   private void assertAsksOrderer() {
     try (LogCapture log = new LogCapture("dev.hearsay.peer.delivery");
-        NodeProcess ignored = startObserved()) {
+        NodeProcess _ = startObserved()) {
       awaitLog(log, "orderer " + orderer + " is not sending blocks", 1);
     }
   }

@@ -91,7 +91,7 @@ class MonitoringFilesTest {
             .with("peer.gossip.orgLeader", "true");
     List<ChannelFile> channels = folder.channels("mychannel");
     try (TestOrderer orderer = SampleOrderer.sending(folder, channels.getFirst().block());
-        NodeProcess ignored =
+        NodeProcess _ =
             NodeProcess.start(
                 new PeerSettingsReader().read(folder.write("core.yaml")),
                 NodeOptions.joining(channels))) {

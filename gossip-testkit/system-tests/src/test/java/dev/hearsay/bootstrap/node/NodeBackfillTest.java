@@ -87,7 +87,7 @@ class NodeBackfillTest extends NodeFixture {
   @Tag("slow")
   void progressIsReportedUntilASourceAppears() {
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess ignored = start(latest)) {
+        NodeProcess _ = start(latest)) {
       awaitChannels("mychannel cannot be backfilled right now: no peer or orderer can be asked");
       assertThat(channels())
           .contains("mychannel is backfilling old blocks: 21 to go, 4% (1 of 22 blocks)");
@@ -108,7 +108,7 @@ class NodeBackfillTest extends NodeFixture {
   /** With backfill off, a node writes exactly the files that earlier versions wrote. */
   @Test
   void ledgerWithoutHistoryIsBackfilledOnceTheSettingIsOn() throws IOException {
-    try (NodeProcess ignored = startSource()) {
+    try (NodeProcess _ = startSource()) {
       folder.with("hearsay.backfill", "off");
       try (NodeProcess late = start(latest)) {
         await().atMost(TIMEOUT).until(() -> !late.service().peersOfChannel(CHANNEL).isEmpty());
@@ -126,7 +126,7 @@ class NodeBackfillTest extends NodeFixture {
       }
     }
     folder.with("hearsay.backfill", "off");
-    try (NodeProcess ignored = start(latest)) {
+    try (NodeProcess _ = start(latest)) {
       assertThat(channels()).contains("is stored starting at block 0");
     }
   }

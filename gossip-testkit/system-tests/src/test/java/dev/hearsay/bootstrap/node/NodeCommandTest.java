@@ -79,7 +79,7 @@ class NodeCommandTest extends NodeFixture {
       assertThat(get(client, port, "/healthz")).startsWith("{\"status\":\"OK\"");
 
       configureFollower().without("operations.listenAddress");
-      try (CommandInThread ignored = node("other.yaml", channel)) {
+      try (CommandInThread _ = node("other.yaml", channel)) {
         await().atMost(TIMEOUT).until(() -> get(client, port, "/readyz").contains("\"OK\""));
       }
     }

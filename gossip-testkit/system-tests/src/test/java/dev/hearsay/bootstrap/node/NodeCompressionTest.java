@@ -44,7 +44,7 @@ class NodeCompressionTest extends NodeFixture {
     Path configuration = folder.with("hearsay.compression", setting).write("source.yaml");
     configureFollower();
 
-    try (NodeProcess ignored = start(configuration, withBlockLog(genesis, file));
+    try (NodeProcess _ = start(configuration, withBlockLog(genesis, file));
         NodeProcess late = start(genesis);
         Subscription<IncomingMessage> responses =
             late.service()

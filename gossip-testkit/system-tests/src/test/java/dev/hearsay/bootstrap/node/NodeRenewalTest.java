@@ -357,7 +357,7 @@ class NodeRenewalTest extends NodeFixture {
         };
     try (NodeProcess node = start(NodeOptions.joining(folder.channels("mychannel")), failing)) {
       RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
-      var ignored = node.renew();
+      var _ = node.renew();
 
       assertThat(node.termination().toCompletableFuture())
           .failsWithin(TIMEOUT)

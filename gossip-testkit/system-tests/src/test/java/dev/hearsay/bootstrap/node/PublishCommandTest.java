@@ -188,12 +188,12 @@ class PublishCommandTest {
     Endpoint address = chooseAdminAddress();
     try (AdminClient admin = new AdminClient(address)) {
       Bytes block;
-      try (CommandInThread ignored = node("core.yaml")) {
+      try (CommandInThread _ = node("core.yaml")) {
         BlockMaker maker = folder.blockMaker(CHANNEL).after(0, admin.ledger(CHANNEL).hash(), 0);
         block = maker.next(100).serialized();
         admin.publish(CHANNEL, block);
       }
-      try (CommandInThread ignored = start("core.yaml")) {
+      try (CommandInThread _ = start("core.yaml")) {
         admin.publish(CHANNEL, block);
 
         assertThat(admin.ledger(CHANNEL).height()).isEqualTo(2);

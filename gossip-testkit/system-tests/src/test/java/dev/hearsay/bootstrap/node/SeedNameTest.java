@@ -88,7 +88,7 @@ class SeedNameTest {
               .start()) {
         PkiId self = node.service().view().self().pkiId();
         await(transport + " self").atMost(limit).until(() -> reached.contains(self));
-        try (EmbeddedNode ignored = node(transport, keys[1], OTHER, port).start()) {
+        try (EmbeddedNode _ = node(transport, keys[1], OTHER, port).start()) {
           await(transport + " member")
               .atMost(limit)
               .until(() -> node.service().peers().size() == 1);

@@ -121,7 +121,7 @@ class StalledChannelTest {
         }
         case BLOCK_MISSING -> {
           start(List.of(genesis));
-          var ignored = startSecondPeer(List.of(genesis)).service().updateLedgerHeight(9, CHANNEL);
+          var _ = startSecondPeer(List.of(genesis)).service().updateLedgerHeight(9, CHANNEL);
           yield "block 1 has not arrived, although later blocks exist";
         }
         case NO_ORDERER -> {
@@ -161,7 +161,7 @@ class StalledChannelTest {
 
     private void publish(String address, String size) {
       String orderer = folder.ordererOrganization().toString();
-      var ignored =
+      var _ =
           Cli.run(
               "publish",
               "--admin=" + address,

@@ -191,7 +191,7 @@ class OverrideTest {
   @Test
   void everyDocumentedDrivenPortHasABinding() throws IOException {
     Injector node = Assembly.injector(node(Leadership.NONE));
-    Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, ignored -> {}));
+    Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, _ -> {}));
 
     Stream<String> bound =
         Stream.concat(PORTS.stream(), PROCESS_PORTS.stream()).map(Binding::toString);
@@ -273,7 +273,7 @@ class OverrideTest {
         Modules.override(node(Leadership.STATIC))
             .with(binder -> {
               binder.bind(OrdererClient.class).toInstance(orderers.newClient());
-              binder.bind(LedgerStore.class).toInstance(ignored -> ledger);
+              binder.bind(LedgerStore.class).toInstance(_ -> ledger);
             }));
 
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ledger.read(1)).contains(block));

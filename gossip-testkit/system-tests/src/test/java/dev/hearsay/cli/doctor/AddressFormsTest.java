@@ -97,7 +97,7 @@ class AddressFormsTest {
   }
 
   static boolean hasIpv6() {
-    try (ServerSocket ignored = new ServerSocket(0, 1, InetAddress.getAllByName("::1")[0])) {
+    try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.getAllByName("::1")[0])) {
       return true;
     } catch (IOException unavailable) {
       return false;

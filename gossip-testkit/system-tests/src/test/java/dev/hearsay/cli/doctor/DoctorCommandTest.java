@@ -159,8 +159,7 @@ class DoctorCommandTest {
 
   @Test
   void findsAJoinBlockThatPredatesTheOrganization() {
-    try (TestOrderer ignored =
-        SampleOrderer.sending(configuration(), "earlier", genesis(), ordered())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), "earlier", genesis(), ordered())) {
       String earlier = configuration().channel("earlier", network.otherOrg());
 
       network.examine(earlier).assertFound(Problem.OTHER_CONFIGURATION, "does not list Org1MSP");
@@ -339,7 +338,7 @@ class DoctorCommandTest {
   @Tag("smoke")
   void acceptsAnOrdererThatSendsBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), ordered())) {
       network.examine(channel).assertHealthy();
     }
   }
@@ -347,7 +346,7 @@ class DoctorCommandTest {
   @Test
   void acceptsAnOrdererWithoutNewBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis())) {
       network.examine(channel).assertHealthy();
     }
   }
@@ -371,7 +370,7 @@ class DoctorCommandTest {
   @Test
   void findsThatTheOrderersHaveAnotherLedger() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis(), genesis())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), genesis())) {
       assertFound(
           channel, Problem.BLOCKS_REJECTED, "block 1: it does not extend the node's ledger");
     }
@@ -417,7 +416,7 @@ class DoctorCommandTest {
   })
   void findsOrderersThatRefuseTheNode(DeliveryEnd status, String evidence) {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer ignored = SampleOrderer.answering(configuration(), status)) {
+    try (TestOrderer _ = SampleOrderer.answering(configuration(), status)) {
       network.examine(channel).assertFound(Problem.ORDERERS_REFUSE, evidence);
     }
   }
@@ -425,7 +424,7 @@ class DoctorCommandTest {
   @Test
   void findsThatNobodyFetchesBlocks() {
     configuration().with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
-    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), ordered())) {
       assertFoundWhileTheNodeRuns(Problem.NOBODY_FETCHES_BLOCKS, "the orderers have block 1");
     }
   }

@@ -74,7 +74,7 @@ class RefusingPeersTest {
     folder.configureFirstPeer().with("peer.gossip.bootstrap", address);
     network.examine(Clock.systemUTC()).assertFound(Problem.PEER_UNREACHABLE, address);
 
-    try (NodeProcess ignored = StartedNode.of(second, ownChannel())) {
+    try (NodeProcess _ = StartedNode.of(second, ownChannel())) {
       network.examine(Clock.systemUTC()).assertHealthy();
 
       Path otherTls = folder.secondOrgPeer().tlsFolder();

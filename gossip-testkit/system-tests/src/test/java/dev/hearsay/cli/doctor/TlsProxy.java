@@ -76,7 +76,7 @@ public final class TlsProxy implements AutoCloseable {
   }
 
   private static void start(Runnable task) {
-    var ignored = Thread.ofVirtual().start(task);
+    var _ = Thread.ofVirtual().start(task);
   }
 
   /** Where it listens. */
@@ -132,7 +132,7 @@ public final class TlsProxy implements AutoCloseable {
   private static void close(SSLSocket socket) {
     try {
       socket.close();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // it is of no use any more
     }
   }

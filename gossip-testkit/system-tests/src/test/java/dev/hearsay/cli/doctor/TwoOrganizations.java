@@ -114,7 +114,7 @@ final class TwoOrganizations implements AutoCloseable {
   /** Runs the first peer with its present configuration during {@code test}. */
   @SuppressWarnings("try") // the node is only to be closed
   void whileFirstRuns(String channel, GossipMetrics listener, Runnable test) {
-    try (NodeProcess ignored = StartedNode.of(folder.write("first.yaml"), channel, listener)) {
+    try (NodeProcess _ = StartedNode.of(folder.write("first.yaml"), channel, listener)) {
       test.run();
     }
   }

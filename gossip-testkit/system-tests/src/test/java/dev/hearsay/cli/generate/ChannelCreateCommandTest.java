@@ -222,7 +222,7 @@ class ChannelCreateCommandTest {
             .curve("brainpoolP256r1")
             .signature("SHA256withECDSA")
             .build();
-    var ignored = SampleNetwork.withOneOrganization(keys, algorithm);
+    var _ = SampleNetwork.withOneOrganization(keys, algorithm);
 
     assertError(
         createFor(keys.resolve("crypto"), "a"),

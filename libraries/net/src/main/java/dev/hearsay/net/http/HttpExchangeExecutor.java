@@ -206,8 +206,7 @@ final class HttpExchangeExecutor implements Executor {
 
   private void scheduleCheck() {
     if (!isCheckScheduled && !timer.isShutdown() && !(running.isEmpty() && waiting.isEmpty())) {
-      var ignored =
-          timer.schedule(this::checkOnTimer, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(this::checkOnTimer, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
       isCheckScheduled = true;
     }
   }

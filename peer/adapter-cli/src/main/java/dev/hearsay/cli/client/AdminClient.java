@@ -135,7 +135,7 @@ public final class AdminClient implements AutoCloseable {
    */
   public void setLogSpec(String spec) throws InterruptedException {
     String json = OutputTarget.json(Map.of("spec", spec));
-    var ignored = send(request("/logspec").PUT(BodyPublishers.ofString(json)).build());
+    var _ = send(request("/logspec").PUT(BodyPublishers.ofString(json)).build());
   }
 
   /**
@@ -224,7 +224,7 @@ public final class AdminClient implements AutoCloseable {
    * @throws AdminException if the node does not respond or rejects the block
    */
   public void publish(ChannelId channel, Bytes block) throws InterruptedException {
-    var ignored = send(request("/channels/" + channel + "/blocks").POST(body(block)).build());
+    var _ = send(request("/channels/" + channel + "/blocks").POST(body(block)).build());
   }
 
   /**
@@ -234,7 +234,7 @@ public final class AdminClient implements AutoCloseable {
    */
   public JoinOutcome join(ChannelId channel, Bytes block) throws InterruptedException {
     // Check access first, because a server that refuses a large request resets the connection.
-    var ignored = get("/node");
+    var _ = get("/node");
     Map<String, Object> json = send(request("/channels/" + channel).PUT(body(block)).build());
     if (!flag(json, "member")) {
       return JoinOutcome.AWAITING_ADMISSION;
@@ -331,7 +331,7 @@ public final class AdminClient implements AutoCloseable {
   private Endpoint urlAddress() {
     Endpoint named = Endpoint.of(TlsName.of(BindAddress.localHost(node.host())), node.port());
     try {
-      var ignored = new URI("//" + named).parseServerAuthority();
+      var _ = new URI("//" + named).parseServerAuthority();
       return named;
     } catch (URISyntaxException unusualName) {
       return resolved();

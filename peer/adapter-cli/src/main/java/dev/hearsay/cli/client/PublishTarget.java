@@ -65,7 +65,7 @@ final class PublishTarget implements AutoCloseable {
    * @throws AdminException if the node does not respond or has not joined the channel
    */
   void check() throws InterruptedException {
-    var ignored = client.ledger(channel);
+    var _ = client.ledger(channel);
   }
 
   /** Returns the state of the node's ledger. */
@@ -79,7 +79,7 @@ final class PublishTarget implements AutoCloseable {
    * @throws AdminException if the node rejects the block or does not come back in time
    */
   void publish(Bytes block) throws InterruptedException {
-    var ignored =
+    var _ =
         retrying(() -> {
           client.publish(channel, block);
           return block;

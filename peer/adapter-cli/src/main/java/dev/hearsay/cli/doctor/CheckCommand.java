@@ -95,9 +95,9 @@ public final class CheckCommand extends BaseCommand {
 
   private static String describe(HttpAddress address) {
     return switch (address) {
-      case HttpAddress.Off ignored -> "off";
-      case HttpAddress.On(var listen, var ignored) -> listen.toString();
-      case HttpAddress.Default(var listen, var ignored) -> listen + " if it is free";
+      case HttpAddress.Off _ -> "off";
+      case HttpAddress.On(var listen, var _) -> listen.toString();
+      case HttpAddress.Default(var listen, var _) -> listen + " if it is free";
     };
   }
 

@@ -138,7 +138,7 @@ final class GossipProbe implements AutoCloseable {
       return switch (next()) {
         case Event.Up(LinkInfo info) -> handshake(info, introduce);
         case Event.Down down -> new Answer.Failed(false, down.detail(), attempt.tls);
-        case Event.Received ignored -> throw new IllegalStateException("received before linkUp");
+        case Event.Received _ -> throw new IllegalStateException("received before linkUp");
       };
     } finally {
       comm.abort(attempt.link, "the handshake is over");
@@ -147,7 +147,7 @@ final class GossipProbe implements AutoCloseable {
 
   private Answer handshake(LinkInfo info, boolean introduce) throws InterruptedException {
     if (introduce) {
-      var ignored = comm.write(attempt.link, ownHandshake(info));
+      var _ = comm.write(attempt.link, ownHandshake(info));
     }
     comm.request(attempt.link, 1);
     return switch (next()) {
@@ -157,7 +157,7 @@ final class GossipProbe implements AutoCloseable {
               ? new Answer.Handshake(claim, verify(first, info), introduce ? refusal() : "")
               : new Answer.Failed(true, "its first message is not a handshake", null);
       case Event.Down down -> new Answer.Failed(true, down.detail(), attempt.tls);
-      case Event.Up ignored -> throw new IllegalStateException("linkUp twice");
+      case Event.Up _ -> throw new IllegalStateException("linkUp twice");
     };
   }
 

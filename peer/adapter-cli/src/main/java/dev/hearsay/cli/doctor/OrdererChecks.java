@@ -153,7 +153,7 @@ final class OrdererChecks {
       return Optional.empty();
     }
     return switch (node.settings().admin().address()) {
-      case HttpAddress.Off ignored -> Optional.empty();
+      case HttpAddress.Off _ -> Optional.empty();
       case HttpAddress.On on -> Optional.of(Endpoint.of(on.listen().host(), on.listen().port()));
       case HttpAddress.Default usual ->
           Optional.of(Endpoint.of(usual.listen().host(), usual.listen().port()));

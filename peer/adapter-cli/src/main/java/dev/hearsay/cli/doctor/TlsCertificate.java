@@ -180,11 +180,11 @@ record TlsCertificate(List<X509Certificate> chain) {
 
   private static Problem problemOf(CertificateException refusal) {
     return switch (FailureText.root(refusal)) {
-      case CertificateExpiredException ignored -> Problem.CERTIFICATE_ENDS;
-      case CertificateNotYetValidException ignored -> Problem.CLOCK_OFF;
+      case CertificateExpiredException _ -> Problem.CERTIFICATE_ENDS;
+      case CertificateNotYetValidException _ -> Problem.CLOCK_OFF;
       // A trusted CA has the issuer's name, but another key.
-      case SignatureException ignored -> Problem.TLS_ROOTS_MISSING;
-      case InvalidKeyException ignored -> Problem.TLS_ROOTS_MISSING;
+      case SignatureException _ -> Problem.TLS_ROOTS_MISSING;
+      case InvalidKeyException _ -> Problem.TLS_ROOTS_MISSING;
       default ->
           FailureText.tlsFailure(refusal).isPresent()
               ? Problem.TLS_ROOTS_MISSING

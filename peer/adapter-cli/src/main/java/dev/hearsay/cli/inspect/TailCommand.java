@@ -38,7 +38,7 @@ public final class TailCommand extends BaseCommand {
     try (Termination termination = Termination.listen(reader::interrupt);
         AdminClient client = node.connect()) {
       // Fail early if the node has not joined the channel.
-      var ignored = client.get("/channels/" + channel);
+      var _ = client.get("/channels/" + channel);
       termination.exitWith(ExitCodes.SUCCESS);
       while (true) {
         readNames(client);

@@ -64,7 +64,7 @@ final class HangUpSignal implements AutoCloseable {
           Proxy.newProxyInstance(
               type.getClassLoader(),
               new Class<?>[] {type},
-              (ignored, ignored2, ignored3) -> {
+              (_, _, _) -> {
                 received();
                 return null;
               }));

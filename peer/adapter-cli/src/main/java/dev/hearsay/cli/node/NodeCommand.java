@@ -95,9 +95,9 @@ public final class NodeCommand extends BaseCommand {
     CompletableFuture<Launched> running = new CompletableFuture<>();
     Runnable renewal =
         () -> {
-          var ignored = running.thenCompose(Launched::renew);
+          var _ = running.thenCompose(Launched::renew);
         };
-    try (HangUpSignal ignored = new HangUpSignal(renewal);
+    try (HangUpSignal _ = new HangUpSignal(renewal);
         Launched node = start(tails)) {
       termination.haltIfStuckAfter(node::hasFailed);
       running.complete(node);

@@ -73,7 +73,7 @@ public sealed interface OutputTarget {
         if (Files.isRegularFile(path)) {
           Files.delete(path.toRealPath());
         }
-      } catch (IOException ignored) {
+      } catch (IOException _) {
         // The file stays until the next result overwrites it.
       }
     }
@@ -81,7 +81,7 @@ public sealed interface OutputTarget {
     private SetupException unwritable(IOException e) {
       String reason =
           switch (e) {
-            case AccessDeniedException ignored -> "access denied";
+            case AccessDeniedException _ -> "access denied";
             case FileSystemException files ->
                 Objects.requireNonNullElse(files.getReason(), files.getClass().getSimpleName());
             default -> String.valueOf(e.getMessage());
@@ -129,8 +129,7 @@ public sealed interface OutputTarget {
    * mix with the other.
    */
   default boolean isSameAs(OutputTarget other) {
-    if (this instanceof File(var ignored, Path path)
-        && other instanceof File(var ignored2, Path second)) {
+    if (this instanceof File(var _, Path path) && other instanceof File(var _, Path second)) {
       return path.toAbsolutePath().normalize().equals(second.toAbsolutePath().normalize());
     }
     return this instanceof StandardOutput && other instanceof StandardOutput;
@@ -152,8 +151,8 @@ public sealed interface OutputTarget {
    */
   default void write(Supplier<String> text, PrintWriter out) {
     switch (this) {
-      case Nowhere ignored -> {}
-      case StandardOutput ignored -> {
+      case Nowhere _ -> {}
+      case StandardOutput _ -> {
         out.println(text.get().stripTrailing());
         out.flush();
       }

@@ -34,7 +34,7 @@ public final class UsageCheck {
 
   /** Works like {@link #get}, but for checks that have no result. */
   public static void run(CommandLine command, Runnable checks) {
-    var ignored =
+    var _ =
         get(
             command,
             () -> {

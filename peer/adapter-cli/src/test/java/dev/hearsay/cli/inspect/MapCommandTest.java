@@ -16,7 +16,7 @@ class MapCommandTest {
         (port, title, networks) -> {
           throw new AssertionError("the map must not be served");
         };
-    OneLineErrors errors = new OneLineErrors(ignored -> false, ignored -> false);
+    OneLineErrors errors = new OneLineErrors(_ -> false, _ -> false);
     StringWriter err = new StringWriter();
 
     int exitCode =

@@ -28,7 +28,7 @@ class BlockTailTest extends GossipMetricsContract {
 
   @Override
   protected GossipMetrics listener() {
-    return GossipMetrics.all(List.of(new BlockTail(ignored -> {}), beside));
+    return GossipMetrics.all(List.of(new BlockTail(_ -> {}), beside));
   }
 
   @Override

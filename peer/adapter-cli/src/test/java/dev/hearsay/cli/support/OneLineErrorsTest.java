@@ -87,7 +87,7 @@ class OneLineErrorsTest {
   }
 
   private int runFailingWith(Throwable failure) {
-    OneLineErrors errors = new OneLineErrors(ignored -> false, ignored -> false);
+    OneLineErrors errors = new OneLineErrors(_ -> false, _ -> false);
     return new CommandLine(new FailingCommand(failure))
         .setExecutionStrategy(errors)
         .setParameterExceptionHandler(errors)

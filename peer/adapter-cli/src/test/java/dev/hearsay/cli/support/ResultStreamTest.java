@@ -54,8 +54,8 @@ class ResultStreamTest {
           }
         };
     return new CommandLine(new Endless())
-        .setExecutionStrategy(new OneLineErrors(ignored -> false, ignored -> false))
-        .setExecutionExceptionHandler(new OneLineErrors(ignored -> false, ignored -> false))
+        .setExecutionStrategy(new OneLineErrors(_ -> false, _ -> false))
+        .setExecutionExceptionHandler(new OneLineErrors(_ -> false, _ -> false))
         .setOut(ResultStream.writer(failing, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(err, true))
         .execute(args);

@@ -87,7 +87,7 @@ public final class EmbeddedNode implements AutoCloseable {
     this.shutdown = new Shutdown(resources, ended);
     channels.all().forEach(channel -> failWith(channel.refusal()));
     failWith(callbacks.node().listeners().overflow());
-    var ignored =
+    var _ =
         CompletableFuture.anyOf(
                 channels.failure().toCompletableFuture(),
                 service.termination().toCompletableFuture())
@@ -102,7 +102,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /** The application's dependent stages may block, so they must not run on the node's loops. */
   private void failWith(CompletionStage<Throwable> cause) {
-    var ignored = cause.thenAcceptAsync(ended::completeExceptionally, BACKGROUND);
+    var _ = cause.thenAcceptAsync(ended::completeExceptionally, BACKGROUND);
   }
 
   /**

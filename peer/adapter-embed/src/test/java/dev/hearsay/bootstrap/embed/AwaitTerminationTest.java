@@ -159,7 +159,7 @@ class AwaitTerminationTest {
         var messages = node.service().acceptPassThrough(MessageFilter.everything())) {
       messages.consume(message -> awaitSelf());
 
-      try (EmbeddedNode ignored = network.second(node).start()) {
+      try (EmbeddedNode _ = network.second(node).start()) {
         assertRefused();
       }
     }

@@ -133,8 +133,7 @@ class CallbacksTest {
   void closingOnAnInterruptedThreadWaitsForTheRunningConsumer() throws InterruptedException {
     CompletableFuture<Void> gate = new CompletableFuture<>();
     EmbeddedNode node = start(network.first(), block -> gate.join());
-    var ignored =
-        CompletableFuture.runAsync(() -> node.publish(block()), Thread::startVirtualThread);
+    var _ = CompletableFuture.runAsync(() -> node.publish(block()), Thread::startVirtualThread);
     consumed.take();
 
     CompletableFuture<Boolean> closed =
@@ -205,7 +204,7 @@ class CallbacksTest {
   void callerOfCloseMayHoldALockThatItsLedgerAndStagesNeed() {
     ReentrantLock lock = new ReentrantLock();
     EmbeddedNode node = start(ledger("close", lock::lock), block -> {});
-    var ignored = node.service().termination().thenRun(lock::lock);
+    var _ = node.service().termination().thenRun(lock::lock);
 
     assertThat(lock.tryLock()).isTrue();
     node.close();
@@ -244,8 +243,7 @@ class CallbacksTest {
   void ledgerMayCloseTheNode() {
     EmbeddedNode node = start(ledger("append", () -> self.join().close()), block -> {});
 
-    var ignored =
-        CompletableFuture.runAsync(() -> node.publish(block()), Thread::startVirtualThread);
+    var _ = CompletableFuture.runAsync(() -> node.publish(block()), Thread::startVirtualThread);
 
     assertThat(node.termination().toCompletableFuture()).succeedsWithin(TIMEOUT);
   }

@@ -179,7 +179,7 @@ final class ClosableNode implements AutoCloseable {
         RunningNode.start(settings, self, ports, closer.register(new NodeRuntime()));
     node.accept(MessageFilter.blocksOf(CHANNEL)).consume(news -> consume(consumer));
     node.joinChan(config).toCompletableFuture().join();
-    var ignored = node.connect(new Seed.Bootstrap(PEER));
+    var _ = node.connect(new Seed.Bootstrap(PEER));
     return node;
   }
 

@@ -254,7 +254,7 @@ final class ClosingTest {
         }
         case FAILED -> {
           node.isCryptoDown = true;
-          var ignored = node.service.suspectPeers(identity -> true);
+          var _ = node.service.suspectPeers(identity -> true);
           assertThat(node.service.termination()).failsWithin(TIMEOUT);
         }
       }
@@ -334,7 +334,7 @@ final class ClosingTest {
 
     private void closeAfter(CompletionStage<?> stage) {
       CompletableFuture<Integer> returned = newReturn();
-      var ignored = stage.whenComplete((done, failure) -> report(this::closeHere, returned));
+      var _ = stage.whenComplete((done, failure) -> report(this::closeHere, returned));
     }
 
     /** The listener is busy while both calls begin, so that they wait for it at the same time. */
@@ -370,7 +370,7 @@ final class ClosingTest {
     private void closeAndInterrupt() {
       CompletableFuture<Integer> returned = newReturn();
       closeOnNewThread(this::closeHere, returned);
-      var ignored =
+      var _ =
           onNewThread(() -> {
             while (!returned.isDone()) {
               closing.join().interrupt();
@@ -394,10 +394,9 @@ final class ClosingTest {
       CompletableFuture<Integer> returned = newReturn();
       if (pair.state() == State.FAILED) {
         closeHere();
-        var ignored = onNewThread(() -> report(node::closeNode, returned));
+        var _ = onNewThread(() -> report(node::closeNode, returned));
       } else {
-        var ignored =
-            node.termination().whenComplete((done, failure) -> report(() -> {}, returned));
+        var _ = node.termination().whenComplete((done, failure) -> report(() -> {}, returned));
         closeHere();
       }
     }
@@ -412,7 +411,7 @@ final class ClosingTest {
     }
 
     private void closeOnNewThread(Runnable call, CompletableFuture<Integer> returned) {
-      var ignored = onNewThread(() -> report(call, returned));
+      var _ = onNewThread(() -> report(call, returned));
     }
 
     private CompletableFuture<Integer> newReturn() {

@@ -91,8 +91,7 @@ class EmbeddedNodeTest {
                 .first()
                 .channel(network.genesis(), block -> published.add(block.payloads().toString()))
                 .start();
-        EmbeddedNode ignored =
-            network.second(first).channel(network.genesis(), this::receive).start()) {
+        EmbeddedNode _ = network.second(first).channel(network.genesis(), this::receive).start()) {
       Bytes one = block("one");
       Bytes two = block("two");
       first.publish(two);
@@ -124,7 +123,7 @@ class EmbeddedNodeTest {
     });
     try (EmbeddedNode first = source.channel(network.genesis()).start()) {
       first.publish(block);
-      try (EmbeddedNode ignored =
+      try (EmbeddedNode _ =
           network.second(first).channel(network.genesis(), this::receive).start()) {
         received.take();
       }
@@ -164,7 +163,7 @@ class EmbeddedNodeTest {
           }
         };
     try (EmbeddedNode first = network.first().channel(network.genesis()).start();
-        EmbeddedNode ignored =
+        EmbeddedNode _ =
             network
                 .second(first)
                 .channel(network.genesis(), log, this::receive)
@@ -381,7 +380,7 @@ class EmbeddedNodeTest {
   @Test
   void nodeThatReachesNoPeerSaysWhy() {
     try (LogCapture log = new LogCapture("hearsay.node.peer0-org1");
-        EmbeddedNode ignored = network.first().bootstrap("localhost:1").start()) {
+        EmbeddedNode _ = network.first().bootstrap("localhost:1").start()) {
       await().atMost(TIMEOUT).until(() -> log.contains("WARN bootstrap peer localhost:1: ", 1));
     }
   }
@@ -472,7 +471,7 @@ class EmbeddedNodeTest {
   @Test
   void builderStartsOneNode() {
     NodeBuilder builder = network.first();
-    try (EmbeddedNode ignored = builder.start()) {
+    try (EmbeddedNode _ = builder.start()) {
       assertThatThrownBy(builder::start)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("create a new builder");

@@ -133,7 +133,7 @@ final class EveryPortMattersTest extends FaultyNodeFixture {
     awaitPeers(node, 1);
     change("orgOf");
 
-    var ignored = node.service().suspectPeers(identity -> true);
+    var _ = node.service().suspectPeers(identity -> true);
 
     awaitPeers(node, 0);
     assertThat(node.service().identityInfo()).hasSize(1);

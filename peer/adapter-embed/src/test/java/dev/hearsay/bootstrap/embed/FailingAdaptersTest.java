@@ -194,7 +194,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
     awaitPeers(node, 1);
     isDown = true;
 
-    var ignored = peer.service().gossipBlock(CHANNEL, 2, Bytes.utf8("no block"));
+    var _ = peer.service().gossipBlock(CHANNEL, 2, Bytes.utf8("no block"));
 
     awaitReport();
     awaitBlocks(node);
@@ -301,7 +301,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
     awaitPeers(node, 1);
     isDown = true;
 
-    var ignored = node.service().suspectPeers(identity -> true);
+    var _ = node.service().suspectPeers(identity -> true);
     awaitReport();
 
     peer.publish(nextBlock());
@@ -329,7 +329,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
   private void revalidationStopsTheNode() {
     EmbeddedNode node = startReceiver();
     isDown = true;
-    var ignored = node.service().suspectPeers(identity -> true);
+    var _ = node.service().suspectPeers(identity -> true);
 
     assertStopsAndNamesTheAdapter(node);
   }
@@ -358,7 +358,7 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
   private void leavingStopsTheNode() {
     EmbeddedNode node = startReceiver();
     isDown = true;
-    var ignored = node.service().leaveChan(CHANNEL);
+    var _ = node.service().leaveChan(CHANNEL);
 
     assertStopsAndNamesTheAdapter(node);
   }

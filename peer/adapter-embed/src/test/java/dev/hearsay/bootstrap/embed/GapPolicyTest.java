@@ -60,7 +60,7 @@ class GapPolicyTest {
   @Test
   void consumerThatAllowsSkippingIsToldWhatItMissed() throws InterruptedException {
     try (EmbeddedNode node = start(GapPolicy.skip(received::add));
-        EmbeddedNode ignored = startRelay(node)) {
+        EmbeddedNode _ = startRelay(node)) {
       node.publish(blocks.get(3));
 
       assertThat(received.take()).isEqualTo(new BlockRange(1, 4));
@@ -72,7 +72,7 @@ class GapPolicyTest {
   void consumerThatNamesItsFirstBlockWaitsForThatBlockAndGetsNoEarlierOne()
       throws InterruptedException {
     try (EmbeddedNode node = start(GapPolicy.startAt(3));
-        EmbeddedNode ignored = startRelay(node)) {
+        EmbeddedNode _ = startRelay(node)) {
       Stream.of(3, 1, 2).map(blocks::get).forEach(node::publish);
 
       assertThat(List.of(received.take(), received.take())).containsExactly(3L, 4L);

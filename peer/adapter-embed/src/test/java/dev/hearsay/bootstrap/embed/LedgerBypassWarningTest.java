@@ -85,7 +85,7 @@ class LedgerBypassWarningTest {
   @Test
   void joiningPublishingAndReceivingCauseNoWarning() {
     CompletableFuture<LedgerBlock> received = new CompletableFuture<>();
-    try (EmbeddedNode ignored =
+    try (EmbeddedNode _ =
         network.second(node).channel(network.genesis(), received::complete).start()) {
       node.publish(block);
       received.join();

@@ -141,7 +141,7 @@ final class AdminToken implements AutoCloseable {
                       "error",
                       "the node cannot write its admin token; set peer.fileSystemPath to a writable"
                           + " directory"));
-      var ignored = exchange.getRequestBody().skip(maxRequestBytes);
+      var _ = exchange.getRequestBody().skip(maxRequestBytes);
     }
     JsonResponse.send(exchange, HTTP_FORBIDDEN, json);
   }

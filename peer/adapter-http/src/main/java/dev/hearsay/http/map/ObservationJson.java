@@ -38,7 +38,7 @@ public final class ObservationJson {
         json.put("organization", org.mspId());
         json.put("endpoint", endpoint.text());
       }
-      case Observation.Stopped ignored -> json.put("type", "stopped");
+      case Observation.Stopped _ -> json.put("type", "stopped");
       case Observation.OrdererChanged(var channel, var orderer) -> {
         json.put("type", "orderer");
         json.put("channel", channel.toString());

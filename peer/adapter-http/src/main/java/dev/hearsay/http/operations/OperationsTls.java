@@ -56,7 +56,7 @@ public final class OperationsTls {
    */
   public static @Nullable HttpsConfigurator configurator(HttpSecurity security) {
     return switch (security) {
-      case HttpSecurity.Plaintext ignored -> null;
+      case HttpSecurity.Plaintext _ -> null;
       case HttpSecurity.Tls files -> new OperationsTls(files).configurator();
     };
   }

@@ -120,7 +120,7 @@ public record NetworkReport(
     }
 
     private Map<String, Object> node(PkiId id) {
-      return nodes.computeIfAbsent(id, ignored -> unknown(id));
+      return nodes.computeIfAbsent(id, _ -> unknown(id));
     }
 
     private static Map<String, Object> unknown(PkiId id) {

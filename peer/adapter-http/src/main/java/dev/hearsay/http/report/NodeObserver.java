@@ -131,8 +131,8 @@ public final class NodeObserver implements InlineListener {
         learn(learned.peer());
         report(event);
       }
-      case GossipEvent.LedgerHeight ignored -> report(event);
-      case GossipEvent.BlockDelivered ignored -> report(event);
+      case GossipEvent.LedgerHeight _ -> report(event);
+      case GossipEvent.BlockDelivered _ -> report(event);
       case GossipEvent.Fetching fetching -> fetchesFrom(fetching.channel(), fetching.orderer());
       default -> {}
     }

@@ -112,7 +112,7 @@ public final class NodeReport {
     for (ChannelView channel : joined()) {
       for (ChannelPeer peer : channel.peers()) {
         heights
-            .computeIfAbsent(peer.member().pkiId(), ignored -> new LinkedHashMap<>())
+            .computeIfAbsent(peer.member().pkiId(), _ -> new LinkedHashMap<>())
             .put(channel.channel().toString(), peer.properties().ledgerHeight());
       }
     }

@@ -155,7 +155,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       PrivateDataFormat format,
       long retention,
       Function<Class<? extends Content>, Subscription<IncomingMessage>> subscribe) {
-    var ignored = LedgerCrypto.of(crypto);
+    var _ = LedgerCrypto.of(crypto);
     this.service = service;
     this.crypto = crypto;
     this.store = store;
@@ -272,7 +272,7 @@ public final class PrivateDataHandler implements AutoCloseable {
         new Lifetime(endOf(payload.simulationHeight()), collection.get().blockToLive());
     Outcome outcome = store.put(channel, payload, lifetime, format.writeSets());
     switch (outcome) {
-      case Outcome.Kept ignored -> message.acknowledge("");
+      case Outcome.Kept _ -> message.acknowledge("");
       case Outcome.Refused(String detail) -> refuse(message, Rejection.NOT_STORED, detail);
     }
   }

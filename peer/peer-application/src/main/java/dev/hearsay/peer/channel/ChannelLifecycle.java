@@ -252,7 +252,7 @@ public final class ChannelLifecycle {
   /** Leaves the channel, and tries to rejoin it until that succeeds. */
   private void suspend(ChannelGossip gossip, @Nullable Throwable cause) {
     enter(new Suspended(cause));
-    var ignored = gossip.leave();
+    var _ = gossip.leave();
     scope.after(RETRY, () -> resume(""));
   }
 
@@ -335,7 +335,7 @@ public final class ChannelLifecycle {
       onFatal.accept(reason);
       if (reason instanceof AdapterException) {
         // An application closes its node itself, and until then the old trust must not apply.
-        var ignored = ended.gossip().leave();
+        var _ = ended.gossip().leave();
       }
     } else if (!ended.follower().hasRequests()) {
       refusal.complete(reason);

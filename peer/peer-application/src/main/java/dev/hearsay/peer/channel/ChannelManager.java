@@ -348,7 +348,7 @@ public final class ChannelManager implements AutoCloseable {
     if (stopped.isDone()) {
       channel.close();
     } else {
-      var ignored = stopped.whenComplete((done, failed) -> channel.close());
+      var _ = stopped.whenComplete((done, failed) -> channel.close());
     }
   }
 }

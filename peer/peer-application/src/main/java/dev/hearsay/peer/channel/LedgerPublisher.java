@@ -54,7 +54,7 @@ public final class LedgerPublisher {
     return switch (crypto.verifyBlock(channel, number, block)) {
       case BlockVerdict.Refused(String detail) ->
           Optional.of("rejected block %s: %s".formatted(Long.toUnsignedString(number), detail));
-      case BlockVerdict.Valid ignored -> {
+      case BlockVerdict.Valid _ -> {
         requireSameAsStored(channel, number, block);
         yield publish(channel, number, block);
       }

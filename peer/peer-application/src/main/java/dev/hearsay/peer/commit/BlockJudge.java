@@ -265,7 +265,7 @@ final class BlockJudge implements CommitTarget {
 
   private Optional<ChannelConfig> accepted(long number, ConfigDecision decision) {
     switch (decision) {
-      case ConfigDecision.Accepted ignored -> {}
+      case ConfigDecision.Accepted _ -> {}
       case ConfigDecision.Ignored(String reason) ->
           warnings.accept(new CommitWarning.Ignored(number, reason));
       case ConfigDecision.Refused(String reason) -> throw refusal(number, reason);

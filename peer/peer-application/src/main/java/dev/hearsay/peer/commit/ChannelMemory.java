@@ -88,7 +88,7 @@ public final class ChannelMemory {
     if (needed <= before || needed <= heap / HEADROOM_FACTOR || needed <= lasting.getAsLong()) {
       return Optional.empty();
     }
-    var ignored = replace(joined.channel(), previous);
+    var _ = replace(joined.channel(), previous);
     return Optional.of(
         "a heap of %s MB has no room for its MSPs and CRLs; restart with -Xmx%sm or more"
             .formatted(heap >> 20, (HEADROOM_FACTOR * needed) >> 20));
@@ -97,13 +97,13 @@ public final class ChannelMemory {
   /** Goes back to the configuration that is in effect, unless the channel has been released. */
   synchronized void revert(ChannelConfig joined, ChannelConfig inEffect) {
     if (reservations.containsKey(joined.channel())) {
-      var ignored = replace(joined.channel(), new Reservation(joined, inEffect));
+      var _ = replace(joined.channel(), new Reservation(joined, inEffect));
     }
   }
 
   /** Removes a channel from the estimate. */
   synchronized void release(ChannelId channel) {
-    var ignored = replace(channel, /* next= */ null);
+    var _ = replace(channel, /* next= */ null);
   }
 
   private @Nullable Reservation replace(ChannelId channel, @Nullable Reservation next) {

@@ -26,7 +26,7 @@ public record CommitPorts(MessageCryptoService crypto, BlockFormat format, Ledge
    */
   public CommitPorts {
     try {
-      var ignored = LedgerCrypto.of(crypto);
+      var _ = LedgerCrypto.of(crypto);
     } catch (IllegalArgumentException missing) {
       throw new SetupException(String.valueOf(missing.getMessage()), missing);
     }

@@ -105,7 +105,7 @@ public final class ChannelCandidate {
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), false));
     scope.onClose(this::withdraw);
     gossip.subscribe(scope, this::receive);
-    var ignored = gossip.request(new Command.StandBy());
+    var _ = gossip.request(new Command.StandBy());
     scope.run(() -> election.start(scope.now()));
   }
 

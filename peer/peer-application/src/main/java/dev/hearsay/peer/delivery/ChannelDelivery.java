@@ -264,7 +264,7 @@ public final class ChannelDelivery {
     private void reportFirstBlock() {
       if (!hasReceived) {
         hasReceived = true;
-        var ignored = gossip.request(new Command.OrdererDelivers(gossip.channel()));
+        var _ = gossip.request(new Command.OrdererDelivers(gossip.channel()));
       }
     }
 

@@ -62,7 +62,7 @@ public interface EventLoop {
   /** Passes the result of a stage, or the exception with which it failed, to this loop. */
   default <T> void when(
       CompletionStage<T> stage, Consumer<? super T> action, Consumer<RuntimeException> onFailure) {
-    var ignored =
+    var _ =
         stage.whenComplete((result, thrown) ->
             execute(() -> {
               switch (thrown instanceof CompletionException ? thrown.getCause() : thrown) {

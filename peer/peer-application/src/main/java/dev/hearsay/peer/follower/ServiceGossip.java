@@ -75,7 +75,7 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
 
   @Override
   public void require(RequiredBlocks blocks) {
-    var ignored = service.request(new Input.Command.RequireEveryBlock(channel, blocks));
+    var _ = service.request(new Input.Command.RequireEveryBlock(channel, blocks));
   }
 
   @Override
@@ -116,7 +116,7 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
 
   @Override
   public void gossip(LeadershipMessage message) {
-    var ignored = service.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message));
+    var _ = service.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message));
   }
 
   /**

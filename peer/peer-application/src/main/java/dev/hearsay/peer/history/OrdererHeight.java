@@ -368,7 +368,7 @@ public final class OrdererHeight {
               scope,
               own ->
                   OrdererWatch.verifying(
-                      ports.gossip().channel(), own, (ignored, header) -> read(header), this));
+                      ports.gossip().channel(), own, (_, header) -> read(header), this));
       scope.onClose(watch::stop);
       watch.startAtNewest(List.of(orderer), ports.now());
     }

@@ -51,7 +51,7 @@ public record AdministerChannels(
           "channel '%s' is stalled: %s".formatted(channel, failure.get().getMessage()));
     }
     return state
-        .filter(ignored -> view.isPresent())
+        .filter(_ -> view.isPresent())
         .map(ChannelSnapshot::position)
         .map(position ->
             new LedgerInfo(

@@ -41,7 +41,7 @@ public final class PublishedBlocks {
   /** Republishes the blocks through a node. A peer that already has a block drops the duplicate. */
   public synchronized void republish(GossipService service) {
     for (Published block : blocks.all()) {
-      var ignored = service.gossipBlock(block.channel(), block.number(), block.block());
+      var _ = service.gossipBlock(block.channel(), block.number(), block.block());
     }
   }
 }

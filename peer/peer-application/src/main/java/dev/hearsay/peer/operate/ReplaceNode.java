@@ -76,7 +76,7 @@ public record ReplaceNode(
       whenJoined.accept(node);
       ChannelStatuses channels = statuses.apply(prepared.self().pkiId());
       own.register(channels.watchLeaders(node.service()));
-      var ignored =
+      var _ =
           node.service()
               .termination()
               .whenComplete((stopped, failure) -> {

@@ -127,7 +127,7 @@ public final class Readiness {
     found.addAll(isStarting ? awaited : List.of());
     for (Heights heights : current) {
       Progress progress =
-          channels.computeIfAbsent(heights.channel(), ignored -> new Progress(heights, now));
+          channels.computeIfAbsent(heights.channel(), _ -> new Progress(heights, now));
       joined.put(heights.channel(), progress);
       progress.update(heights, now);
       (isStarting ? progress.startupProblem(now) : progress.standstill(now))

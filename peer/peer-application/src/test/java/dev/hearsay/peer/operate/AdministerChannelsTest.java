@@ -100,8 +100,7 @@ final class AdministerChannelsTest {
     ChannelStatuses statuses = peer.current.get().statuses();
     Content claim = new Content.LeadershipMessage(leader, new PeerTime(1, 1), true);
 
-    var ignored =
-        other.service().gossip(new GossipMessage(0, CHANNEL, TagRules.tagFor(claim), claim));
+    var _ = other.service().gossip(new GossipMessage(0, CHANNEL, TagRules.tagFor(claim), claim));
     await().atMost(TIMEOUT).until(() -> statuses.get().getFirst().leader().equals(leader));
     peer.nanos.set(ElectionSettings.defaults().leaderAliveThreshold().toNanos() + 1);
 

@@ -227,7 +227,7 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
 
   /** Introduces another peer, which has no bootstrap peer and is not this one's. */
   void meet(MemoryPeer other) {
-    var ignored = service().contact(new Seed.Bootstrap(other.endpoint));
+    var _ = service().contact(new Seed.Bootstrap(other.endpoint));
     await().atMost(TIMEOUT).until(() -> !service().peers().isEmpty());
   }
 

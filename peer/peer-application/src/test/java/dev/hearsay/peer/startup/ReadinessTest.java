@@ -40,19 +40,19 @@ class ReadinessTest {
 
   @Test
   void nodeThatIsLevelWithItsPeersIsReadyAfterTheSettlingTime() {
-    assertThat(timeUntilReady(ignored -> heights(100, 100, 100, 101))).isEqualTo(SETTLING_TIME);
+    assertThat(timeUntilReady(_ -> heights(100, 100, 100, 101))).isEqualTo(SETTLING_TIME);
   }
 
   @Test
   void nodeThatIsAloneIsReadyAfterTheTimeout() {
     assertThat(observe(heights(1, 1))).containsExactly("channel 'mychannel' has no peers yet");
 
-    assertThat(timeUntilReady(ignored -> heights(1, 1))).isEqualTo(TIMEOUT.minus(INTERVAL));
+    assertThat(timeUntilReady(_ -> heights(1, 1))).isEqualTo(TIMEOUT.minus(INTERVAL));
   }
 
   @Test
   void nodeThatLacksProvenBlocksIsNotReadyEvenIfItIsAlone() {
-    assertThat(timeUntilReady(ignored -> heights(10, 610))).isEqualTo(NEVER);
+    assertThat(timeUntilReady(_ -> heights(10, 610))).isEqualTo(NEVER);
     assertThat(observe(heights(10, 610)))
         .containsExactly(
             "channel 'mychannel' is at height 10, but verified blocks prove height 610");
@@ -73,7 +73,7 @@ class ReadinessTest {
   @Test
   void laggingPeerThatAnswersFirstDoesNotMakeTheNodeReady() {
     assertThat(observe(heights(10, 10, 10))).isNotEmpty();
-    LongStream.range(0, 10).forEach(ignored -> observe(heights(10, 10, 10, 610)));
+    LongStream.range(0, 10).forEach(_ -> observe(heights(10, 10, 10, 610)));
 
     assertThat(observe(heights(10, 10, 10, 610)))
         .containsExactly("channel 'mychannel' is at height 10, but peers report height 610");
@@ -88,7 +88,7 @@ class ReadinessTest {
   @ParameterizedTest
   @ValueSource(longs = {200, Long.MAX_VALUE, HIGHEST})
   void lyingPeerDelaysReadinessOnlyByTheTimeout(long lie) {
-    assertThat(timeUntilReady(ignored -> heights(100, 100, lie))).isEqualTo(TIMEOUT);
+    assertThat(timeUntilReady(_ -> heights(100, 100, lie))).isEqualTo(TIMEOUT);
   }
 
   @Test
@@ -153,7 +153,7 @@ class ReadinessTest {
   @Test
   void eachChangeIsReportedOnce() {
     stalls = List.of("no orderer");
-    assertThat(timeUntilReady(ignored -> heights(100, 100, 100))).isEqualTo(NEVER);
+    assertThat(timeUntilReady(_ -> heights(100, 100, 100))).isEqualTo(NEVER);
     assertThat(transitions).isEmpty();
 
     for (List<String> next : List.of(List.<String>of(), List.of("disk full"), List.<String>of())) {
@@ -169,7 +169,7 @@ class ReadinessTest {
   @Test
   void everyChannelMustCatchUp() {
     Heights other = new Heights(ChannelId.of("other"), 1, 50, List.of(50L));
-    LongStream.range(0, 10).forEach(ignored -> observe(heights(9, 9, 9), other));
+    LongStream.range(0, 10).forEach(_ -> observe(heights(9, 9, 9), other));
 
     assertThat(observe(heights(9, 9, 9), other)).singleElement().asString().contains("'other'");
     assertThat(observe(heights(9, 9, 9))).isEmpty();
@@ -186,7 +186,7 @@ class ReadinessTest {
   @Test
   void obstacleHoldsUpOnlyAStartingNode() {
     obstacles = List.of("no source");
-    assertThat(timeUntilReady(ignored -> heights(100, 100, 100))).isEqualTo(NEVER);
+    assertThat(timeUntilReady(_ -> heights(100, 100, 100))).isEqualTo(NEVER);
 
     obstacles = List.of();
     becomeReady();
@@ -196,7 +196,7 @@ class ReadinessTest {
   }
 
   private void becomeReady() {
-    assertThat(timeUntilReady(ignored -> heights(100, 100, 100))).isLessThan(NEVER);
+    assertThat(timeUntilReady(_ -> heights(100, 100, 100))).isLessThan(NEVER);
   }
 
   /** Reports the heights for ticks 0, 1, 2, and so on, until the node is ready. */

@@ -41,7 +41,7 @@ sealed interface Impairment {
   /** Encodes this impairment for sending to the relay. */
   default String text() {
     return switch (this) {
-      case Interruption ignored -> "interruption";
+      case Interruption _ -> "interruption";
       case Delay(var latency, var loss) -> latency.toNanos() + " " + loss;
     };
   }

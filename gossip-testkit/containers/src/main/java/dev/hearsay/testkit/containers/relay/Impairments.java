@@ -39,7 +39,7 @@ final class Impairments {
     try {
       while (true) {
         switch (impairments.getOrDefault(route, Impairment.none())) {
-          case Impairment.Interruption ignored -> changed.await();
+          case Impairment.Interruption _ -> changed.await();
           case Impairment.Delay delay -> {
             return delay;
           }

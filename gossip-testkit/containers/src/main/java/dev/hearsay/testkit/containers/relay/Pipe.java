@@ -82,7 +82,7 @@ final class Pipe {
       Relay.close(to);
       // Wake the other thread, whether it is waiting for room or for a chunk, so that it fails too.
       chunks.clear();
-      var ignored = chunks.offer(new Chunk(new byte[0], System.nanoTime()));
+      var _ = chunks.offer(new Chunk(new byte[0], System.nanoTime()));
     }
   }
 

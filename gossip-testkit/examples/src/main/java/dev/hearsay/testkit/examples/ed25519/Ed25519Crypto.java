@@ -86,7 +86,7 @@ public final class Ed25519Crypto
         Ed25519SigningIdentity.read(settings.mspFolder(), keystore, settings.org(), now);
     return switch (ownMsp.validate(signer.identity())) {
       case IdentityVerdict.Valid(ValidatedIdentity self) -> new Ed25519Crypto(signer, self, msps);
-      case IdentityVerdict.Refused(Rejection ignored, String detail) ->
+      case IdentityVerdict.Refused(Rejection _, String detail) ->
           throw new UnusableMaterialException(
               "%s contains no identity of %s (%s): provide a certificate issued by a root CA in cacerts"
                   .formatted(settings.mspFolder(), settings.org(), detail));
@@ -141,7 +141,7 @@ public final class Ed25519Crypto
   }
 
   private static boolean isRevoked(IdentityVerdict verdict) {
-    return verdict instanceof IdentityVerdict.Refused(Rejection reason, String ignored)
+    return verdict instanceof IdentityVerdict.Refused(Rejection reason, String _)
         && reason == Rejection.REVOKED_IDENTITY;
   }
 

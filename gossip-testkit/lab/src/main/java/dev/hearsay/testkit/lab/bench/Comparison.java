@@ -45,8 +45,7 @@ record Comparison(List<Benchmark> benchmarks) {
       object.forEach((key, value) -> {
         switch (value) {
           case Number number ->
-              into.computeIfAbsent(prefix + key, ignored -> new ArrayList<>())
-                  .add(number.doubleValue());
+              into.computeIfAbsent(prefix + key, _ -> new ArrayList<>()).add(number.doubleValue());
           case Map<?, ?> inner -> collect(prefix + key + ".", inner, into);
           case null, default -> {}
         }

@@ -152,7 +152,7 @@ final class DisseminationRun {
   private int warmUp() throws InterruptedException {
     Workload warmup = workload.lasting(options.warmup);
     progress.accept("warming up with " + Quantity.of(warmup.blocks(), "block"));
-    publish(warmup, ignored -> {});
+    publish(warmup, _ -> {});
     await(DELIVERY_TIMEOUT, network.deliveries()::isComplete);
     return warmup.blocks();
   }

@@ -40,11 +40,11 @@ final class CommandExecutor {
       case PromptCommand.Resume(String node) -> List.of(resume(node));
       case PromptCommand.Publish(int blocks) -> List.of(publisher.apply(blocks));
       case PromptCommand.Peers(String node) -> peers(node);
-      case PromptCommand.Help ignored ->
+      case PromptCommand.Help _ ->
           Stream.of(Prompt.HELP, display.explanation()).flatMap(List::stream).toList();
       case PromptCommand.Invalid(String message) -> List.of(message);
-      case PromptCommand.Empty ignored -> List.of();
-      case PromptCommand.Quit ignored -> List.of();
+      case PromptCommand.Empty _ -> List.of();
+      case PromptCommand.Quit _ -> List.of();
     };
   }
 

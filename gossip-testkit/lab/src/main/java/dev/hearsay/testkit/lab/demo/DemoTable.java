@@ -196,8 +196,8 @@ final class DemoTable {
       Node node = snapshot.nodes().get(index);
       String start = start(String.valueOf(index + 1), node.name());
       return switch (node.state()) {
-        case State.Stopped ignored -> start + "   stopped";
-        case State.Paused ignored -> start + "   paused";
+        case State.Stopped _ -> start + "   stopped";
+        case State.Paused _ -> start + "   paused";
         case Running state ->
             start + matrix(cells(state.summary())) + figures(column -> column.value(state));
       };

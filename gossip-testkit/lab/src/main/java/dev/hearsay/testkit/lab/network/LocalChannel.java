@@ -79,7 +79,7 @@ final class LocalChannel {
   private CompletionStage<Void> publishMissing(String node, ChannelLifecycle ledger) {
     CompletionStage<Void> all = CompletableFuture.completedStage(null);
     for (Content.Payload block : blocks.from(ledger.committer().height())) {
-      all = all.thenCompose(ignored -> publish(block, node, ledger::publish));
+      all = all.thenCompose(_ -> publish(block, node, ledger::publish));
     }
     return all;
   }

@@ -140,7 +140,7 @@ public final class LocalNode {
     return switch (state) {
       case State.Running running -> running.service();
       case State.Ready(NodeStartup node) -> run(node);
-      case State.Stopped ignored -> run(wire.apply(channels));
+      case State.Stopped _ -> run(wire.apply(channels));
     };
   }
 

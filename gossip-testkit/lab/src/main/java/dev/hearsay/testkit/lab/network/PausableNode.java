@@ -56,7 +56,7 @@ final class PausableNode implements DrivenNode {
     resumed.join();
     if (!killed) {
       node.step(input, moment);
-    } else if (input instanceof Input.Commanded(long ticket, Input.Command.Stop ignored)) {
+    } else if (input instanceof Input.Commanded(long ticket, Input.Command.Stop _)) {
       // A killed node does not get the time to send its queued messages.
       node.step(new Input.Commanded(ticket, new Input.Command.Stop()), moment);
     }

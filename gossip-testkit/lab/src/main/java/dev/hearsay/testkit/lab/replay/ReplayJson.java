@@ -29,7 +29,7 @@ final class ReplayJson {
   private static void put(Map<String, @Nullable Object> json, Ending ending) {
     switch (ending) {
       case Ending.Complete(var reason, String detail) -> put(json, reason.name(), "", detail);
-      case Ending.Asked ignored -> put(json, "ASKED", "", "");
+      case Ending.Asked _ -> put(json, "ASKED", "", "");
       case Ending.Torn(long bytes) -> put(json, "TORN", "", bytes + " bytes are torn");
       case Ending.Different(String where, String detail) -> put(json, "DIFFERENT", where, detail);
       case Ending.Damaged(long position, String detail) ->

@@ -66,7 +66,7 @@ final class ReplayText {
     return switch (ending) {
       case Ending.Complete(EndReason reason, String detail) ->
           "the same as recorded, to the end: " + reason(reason, detail);
-      case Ending.Asked ignored -> "the same as recorded so far; more inputs follow";
+      case Ending.Asked _ -> "the same as recorded so far; more inputs follow";
       case Ending.Torn(long bytes) ->
           "the same as recorded; the recording ends abruptly, without an end marker"
               + (bytes == 0 ? "" : "; incomplete last entry: " + Quantity.of(bytes, "byte"));

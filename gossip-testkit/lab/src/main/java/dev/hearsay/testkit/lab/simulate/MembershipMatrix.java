@@ -32,9 +32,7 @@ final class MembershipMatrix {
   private MembershipMatrix(MembershipSnapshot known) {
     this.known = known;
     for (int i = 0; i < known.nodes().size(); i++) {
-      organizations
-          .computeIfAbsent(known.nodes().get(i).org(), ignored -> new ArrayList<>())
-          .add(i);
+      organizations.computeIfAbsent(known.nodes().get(i).org(), _ -> new ArrayList<>()).add(i);
     }
   }
 

@@ -67,7 +67,7 @@ public final class SimulateCommand extends BaseCommand {
       return runScript(options.script().get(), output);
     }
     return switch (options.seeds()) {
-      case SeedSelection.One ignored -> runSeed(output);
+      case SeedSelection.One _ -> runSeed(output);
       case SeedSelection.Range range -> new SeedSweep(options, range, output).run();
     };
   }

@@ -151,7 +151,7 @@ final class SimulateOptions {
     UsageCheck.require(single || !map, "--map shows a single run; use --seed");
     UsageCheck.require(single || web == null, "--web shows a single run; use --seed");
     UsageCheck.requirePort("--web", web);
-    if (plot() instanceof OutputTarget.File(var ignored, Path file)) {
+    if (plot() instanceof OutputTarget.File(var _, Path file)) {
       UsageCheck.require(
           !OTHER_FORMAT.matcher(file.toString()).matches(),
           "--plot %s: plots are written as SVG only; use a name that ends in .svg".formatted(file));

@@ -38,7 +38,7 @@ final class SimulateCli {
   }
 
   private static CommandLine commandLine() {
-    OneLineErrors errors = new OneLineErrors(ignored -> false, ignored -> false);
+    OneLineErrors errors = new OneLineErrors(_ -> false, _ -> false);
     return new CommandLine(SimulateCommand.class, new CommandFactory(new SimulatorHost()))
         .setExecutionStrategy(errors)
         .setParameterExceptionHandler(errors)

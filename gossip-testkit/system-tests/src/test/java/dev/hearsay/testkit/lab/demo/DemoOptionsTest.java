@@ -121,9 +121,7 @@ class DemoOptionsTest {
 
     try (LocalNetwork network =
         options.network.open(
-            options.network.plan(options.peers, NodeSettings.defaults()),
-            ignored -> List.of(),
-            null)) {
+            options.network.plan(options.peers, NodeSettings.defaults()), _ -> List.of(), null)) {
       assertThat(network.nodes())
           .extracting(node -> node.slot().internalEndpoint().port())
           .containsExactly(9000, 9001, 9002, 9003);
@@ -175,7 +173,7 @@ class DemoOptionsTest {
   private int run(String... args) {
     return new CommandLine(new Probe(), new CommandFactory(new Lab()))
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(new OneLineErrors(ignored -> false, ignored -> false))
+        .setParameterExceptionHandler(new OneLineErrors(_ -> false, _ -> false))
         .setErr(new PrintWriter(err, true))
         .execute(args);
   }

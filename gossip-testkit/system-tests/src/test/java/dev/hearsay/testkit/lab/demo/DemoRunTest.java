@@ -57,7 +57,7 @@ class DemoRunTest {
         .thenType(new PromptCommand.Start(NODE), all(Opinion.DEAD))
         .thenType(
             new PromptCommand.Quit(),
-            all(Opinion.ALIVE).and(ignored -> network.membershipProgress().isComplete()));
+            all(Opinion.ALIVE).and(_ -> network.membershipProgress().isComplete()));
 
     DemoResult result = run();
 

@@ -34,8 +34,7 @@ public final class PushedDeliveries implements SimulationListener {
     if (event instanceof BlockDelivered delivered) {
       arrivals
           .computeIfAbsent(
-              new Block(delivered.channel(), node.org(), delivered.number()),
-              ignored -> new HashMap<>())
+              new Block(delivered.channel(), node.org(), delivered.number()), _ -> new HashMap<>())
           .putIfAbsent(node.name(), new Arrival(simulation.elapsed(), delivered.route()));
     }
   }
