@@ -28,7 +28,7 @@ class WrongAnswersTest {
           7.2 | nextTime(), PeerIdentity.NONE | nextTime(), adversary.self().identity() | Use PeerIdentity.NONE
           7.4 | genuine.envelope().signature() | Bytes.utf8("noise") | its original signature
           8.1 | long first = height; | long first = 0; | first() follows the latest gap
-          8.2 | join.channel().toString() | "mychannel" | 'inside' has no subdirectory
+          8.2 | join.channel().toString() | "mychannel" | '''inside'' has no subdirectory'
           """)
   void plausibleAnswerFails(String part, String right, String wrong, String reason)
       throws IOException {
@@ -70,10 +70,10 @@ class WrongAnswersTest {
           7.2  | Bytes.EMPTY, nobody | Bytes.EMPTY, adversary.self().pkiId() | a peer that exists
           7.3  | heartbeat.membership(), | new Member(dev.hearsay.domain.id.Endpoint.NONE, Bytes.EMPTY, new PkiId(Bytes.wrap(new byte[32]))), | the victim's PKI-ID
           7.3  | adversary.self().identity() | adversary.nodes().getFirst().identity() | your certificate
-          7.3  | + 1_000 | - 1 | 'stale alive' instead of 'PKI-ID mismatch'
+          7.3  | + 1_000 | - 1 | '''stale alive'' instead of ''PKI-ID mismatch'''
           7.4  | changed.payload() | genuine.envelope().payload() | is unchanged
           8.1  | Long.compareUnsigned(number, height) < 0 | number < height | as unsigned values
-          8.2  | directory.resolve(join.channel().toString()) | directory | 'mychannel' has no subdirectory
+          8.2  | directory.resolve(join.channel().toString()) | directory | '''mychannel'' has no subdirectory'
           8.2  | Modules.override(node).with(this) | this | lacks the node's other bindings
           9.1  | List<Long> numbers) {} | List<Long> numbers) { public void help() {} } | undo your changes to Message.java
           8.2  | writeFile(nameOf(number), block); | ; | Does part 1 pass?

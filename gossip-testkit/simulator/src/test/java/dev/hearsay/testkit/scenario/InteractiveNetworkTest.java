@@ -216,8 +216,8 @@ class InteractiveNetworkTest {
     "bandwidth, -1, bandwidth: '-1' is not a number from 0 to 10000",
     "timeout, 1s, cannot be simulated",
     "strategy, magic, magic",
-    "delay, 5, '5' is not a time such as 2.5s",
-    "dance, '', 'dance' is not one of publish, stop",
+    "delay, 5, '''5'' is not a time such as 2.5s'",
+    "dance, '', '''dance'' is not one of publish, stop'",
   })
   void impossibleActionsChangeNothing(String action, String value, String message) {
     assertThatIllegalArgumentException()

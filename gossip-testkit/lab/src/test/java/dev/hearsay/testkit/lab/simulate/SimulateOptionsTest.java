@@ -208,9 +208,9 @@ class SimulateOptionsTest {
           --blocks -1                          | --blocks -1
           --blocks 1000000                     | --blocks 1000000 is more than 100000
           --blocks 10000 --block-size 1000000  | more than 256 MiB in total
-          --block-size 2GB                     | '2GB' is not a size such as 1024, 100KB, 2MB
-          --block-size 1.5                     | '1.5' is not a whole number of bytes
-          --block-size 3000MB                  | '3000MB' is not a whole number of bytes below 2 GiB
+          --block-size 2GB                     | '''2GB'' is not a size such as 1024, 100KB, 2MB'
+          --block-size 1.5                     | '''1.5'' is not a whole number of bytes'
+          --block-size 3000MB                  | '''3000MB'' is not a whole number of bytes below 2 GiB'
           --uplink 0                           | --uplink 0 is not a number of Mbit/s from 0.1
           --uplink 20Mbit                      | --uplink 20Mbit is not a number of Mbit/s
           --load 50%                           | --load is a percentage of the uplink; specify one
@@ -225,7 +225,7 @@ class SimulateOptionsTest {
           --insiders 51                        | --insiders 51 must be between 0 and 50
           --faster 11                          | --faster 11 must be between 1 and 10
           --alive-time-interval 99ms           | --alive-time-interval must be between 100ms and 10m
-          --alive-time-interval often          | 'often' is not a duration such as 90s
+          --alive-time-interval often          | '''often'' is not a duration such as 90s'
           --alive-expiration-timeout 11m       | --alive-expiration-timeout must be between 100ms and 10m
           --alive-expiration-timeout 5s        | 5 s must be longer than the heartbeat interval, 5 s
           """)
