@@ -36,7 +36,7 @@ public final class BoundedParser {
 
   // These estimates are in bytes. They include builders, lists and the domain object created from a
   // field.
-  private static final int MESSAGE_COST = 192;
+  private static final int MESSAGE_COST = 208;
   private static final int VALUE_COST = 96;
   private static final int UNKNOWN_FIELD_COST = 512;
   private static final int EXCEPTION_COST = 8192;

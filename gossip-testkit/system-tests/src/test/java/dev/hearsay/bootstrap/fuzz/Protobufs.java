@@ -35,7 +35,7 @@ final class Protobufs {
    * Numbers of fields in a message of one MiB. Each is slightly below what the parser accepts for
    * one kind of field, because an accepted message costs more than a rejected one.
    */
-  private static final List<Integer> COUNTS = List.of(15_000, 20_000, 28_000, 42_000, 85_000);
+  private static final List<Integer> COUNTS = List.of(15_000, 20_000, 27_000, 40_000, 85_000);
 
   private static final Bytes SMALL_UNKNOWN_FIELDS = unknownFields(16_000);
   private static final Bytes LARGE_UNKNOWN_FIELDS = unknownFields(250_000);
