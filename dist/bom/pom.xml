@@ -27,6 +27,7 @@
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
     <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
+    <jspecify.version>1.0.1</jspecify.version>
   </properties>
 
   <dependencyManagement>
@@ -193,6 +194,12 @@
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>${error-prone-annotations.version}</version>
+      </dependency>
+      <!-- Guava and JUnit depend on different versions. -->
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
       </dependency>
 
       <!-- protobuf must come before gRPC, which pulls in an older version. -->
