@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -159,7 +160,7 @@ public final class MspConfigYaml {
       }
       required.add(unit);
     }
-    return required;
+    return List.copyOf(required);
   }
 
   /** Parses an organizational unit. As in Fabric, a unit without a name is ignored. */
@@ -210,7 +211,7 @@ public final class MspConfigYaml {
         fields.put(name, field);
       }
     });
-    return fields;
+    return Collections.unmodifiableMap(fields);
   }
 
   private CryptoConfigurationException invalid(String reason) {

@@ -207,7 +207,7 @@ final class Samples {
     if (type.equals(Optional.class)) {
       List<Object> optionals = new ArrayList<>(List.of(Optional.empty()));
       of(argument).forEach(element -> optionals.add(Optional.of(element)));
-      return optionals;
+      return List.copyOf(optionals);
     }
     if (type.isEnum()) {
       return List.of(type.getEnumConstants());

@@ -696,7 +696,7 @@ public abstract class TransientStoreContract {
     try {
       store.purge(CHANNEL, block, purges, WRITES);
     } catch (UnsupportedOperationException unable) {
-      Assumptions.abort(unable.getMessage());
+      Assumptions.abort(String.valueOf(unable.getMessage()));
     }
   }
 

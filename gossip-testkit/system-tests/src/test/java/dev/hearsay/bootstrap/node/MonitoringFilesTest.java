@@ -138,7 +138,7 @@ class MonitoringFilesTest {
     if (selector.metric().endsWith("_bucket")) {
       labels.add("le");
     }
-    return labels;
+    return Set.copyOf(labels);
   }
 
   /** A node exposes only its current causes of stalls. {@link StalledChannelTest} sees them all. */
@@ -180,7 +180,7 @@ class MonitoringFilesTest {
               .filteredOn(name -> name.matches(pattern))
               .hasSizeGreaterThan(9);
           assertThat(queries())
-              .flatExtracting(query -> PromQuery.parse((String) query.get()[1]).selectors())
+              .flatExtracting(query -> PromQuery.parse(String.valueOf(query.get()[1])).selectors())
               .extracting(Selector::metric)
               .noneMatch(metric -> metric.matches(pattern));
         });
@@ -297,7 +297,7 @@ class MonitoringFilesTest {
   void dashboardHidesTheRejectionsThatAreNoWarningsInTheLog() throws IOException {
     Set<String> hidden = new TreeSet<>();
     queries()
-        .flatMap(query -> PromQuery.parse((String) query.get()[1]).selectors().stream())
+        .flatMap(query -> PromQuery.parse(String.valueOf(query.get()[1])).selectors().stream())
         .map(selector -> selector.matchers().getOrDefault("reason", ""))
         .filter(reasons -> reasons.contains(Rejection.KNOWN_BLOCK.name()))
         .forEach(reasons -> hidden.addAll(List.of(reasons.split("\\|"))));

@@ -108,7 +108,7 @@ record Comparison(List<Benchmark> benchmarks) {
     if (!constants.isEmpty()) {
       lines.add("always the same: " + constants);
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private List<String> header() {
