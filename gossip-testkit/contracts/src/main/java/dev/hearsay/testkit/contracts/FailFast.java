@@ -213,7 +213,9 @@ final class FailFast implements InvocationInterceptor {
 
   @Override
   public void interceptDynamicTest(
-      Invocation<@Nullable Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+      Invocation<@Nullable Void> invocation,
+      DynamicTestInvocationContext test,
+      ExtensionContext context)
       throws Throwable {
     run(invocation, limitFor(context));
   }
