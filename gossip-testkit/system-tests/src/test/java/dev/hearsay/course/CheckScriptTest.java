@@ -53,6 +53,17 @@ class CheckScriptTest {
   }
 
   @Test
+  void wiringMistakeCausesNoStackTrace() throws IOException {
+    CourseProject project =
+        CourseProject.solved(directory)
+            .edit("src/main", "override(node).with(this)", "combine(node, this)");
+
+    assertThat(project.script("8.2").run().text())
+        .contains("FAIL 8.2", "was bound multiple times")
+        .doesNotContain("WARN", "ClassReader");
+  }
+
+  @Test
   void launcherOfTheWindowsScriptGivesTheSameResult() throws IOException {
     CourseProject project = CourseProject.unsolved(directory);
     Path launcher = project.file("src/test/java/course/runner/CheckLauncher.java");
