@@ -24,9 +24,9 @@ public interface ChannelLog extends AutoCloseable {
    * when this method returns, so call {@link #awaitCopies} before you close the log. An interrupt
    * does not end the wait, which lasts a few seconds per block while a peer is frozen.
    *
-   * <p>The node may refuse to push a stored block, for example because another writer's block has
-   * arrived in the meantime. The next call of this method then throws the reason, and stores
-   * nothing.
+   * <p>If the node refuses to push a stored block, the next call throws the reason, and stores
+   * nothing. If the reason is that another writer's block arrived first, every later call throws,
+   * because the store has forked. Close the log, and repair the store.
    *
    * <p>If the store fails, its exception is thrown, and the log keeps trying to store the block. Do
    * not publish another block with that number. The same block may be published again.

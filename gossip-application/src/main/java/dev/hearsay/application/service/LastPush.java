@@ -16,10 +16,11 @@ import java.util.function.Function;
  * Thread-safe.
  */
 final class LastPush {
-  private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
+  private static final Push NONE =
+      new Push(CompletableFuture.completedStage(null), CompletableFuture.completedStage(null));
 
   private final Lock turn = new ReentrantLock();
-  private volatile Push last = new Push(DONE, DONE);
+  private volatile Push last = NONE;
 
   /**
    * The stages of a push, which both fail if the node refuses the block.
@@ -31,7 +32,7 @@ final class LastPush {
 
   /**
    * Waits for room, and starts the next push. If the node has refused the last block, this method
-   * throws the reason instead, once.
+   * throws the reason instead. A fork is thrown every time, because the store keeps the block.
    *
    * @param next passes its argument to {@link CommitService#gossipBlock}, and returns the result
    */
@@ -48,11 +49,13 @@ final class LastPush {
   }
 
   private void awaitRoom() {
-    Push push = last;
     try {
-      Await.uninterruptibly(push.room());
-    } finally {
-      last = new Push(push.verdict(), DONE); // The verdict holds until another block is stored.
+      Await.uninterruptibly(last.room());
+    } catch (RuntimeException refused) {
+      if (!(refused instanceof ForkedBlockException)) {
+        last = NONE; // Peers fetch the block from the store.
+      }
+      throw refused;
     }
   }
 

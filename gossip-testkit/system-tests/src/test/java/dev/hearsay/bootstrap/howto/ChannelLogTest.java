@@ -351,7 +351,7 @@ class ChannelLogTest {
   /** Without a peer to wait for, only the node's refusal can make {@code awaitCopies} fail. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void writerLearnsThatAnotherWriterHasOvertakenIt(int copies) {
+  void writerThatAnotherWriterHasOvertakenCannotContinue(int copies) {
     List<Bytes> chain = chain(2, "entry");
     ChannelLog rival = follow(nodes.start("a", ORG), block -> {});
     GossipService writer = nodes.start("writer", ORG);
@@ -367,16 +367,14 @@ class ChannelLogTest {
 
     log.publish(1, chain.getFirst());
 
-    assertThatThrownBy(() -> log.awaitCopies(copies, TIMEOUT))
-        .isInstanceOf(ForkedBlockException.class);
-    assertThatThrownBy(() -> log.publish(2, chain.getLast()))
-        .isInstanceOf(ForkedBlockException.class)
-        .hasMessageContaining("another publisher may be active");
+    for (int number : List.of(1, 1, 2, 2)) {
+      assertThatThrownBy(() -> log.awaitCopies(copies, TIMEOUT))
+          .isInstanceOf(ForkedBlockException.class);
+      assertThatThrownBy(() -> log.publish(number, chain.get(number - 1)))
+          .isInstanceOf(ForkedBlockException.class)
+          .hasMessageContaining("another publisher may be active");
+    }
     assertThat(log.height()).isEqualTo(2);
-    assertThatThrownBy(() -> log.awaitCopies(copies, TIMEOUT))
-        .isInstanceOf(ForkedBlockException.class);
-    log.publish(2, chain.getLast());
-    assertThat(log.height()).isEqualTo(3);
   }
 
   private void publishAtA(List<Bytes> chain) {
