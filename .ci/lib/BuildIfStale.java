@@ -120,7 +120,7 @@ public final class BuildIfStale {
   }
 
   private ProcessBuilder maven() {
-    // CI=true would activate the full build, which needs a newer JDK.
+    // CI=true would activate the full build, which also runs the linters.
     ProcessBuilder maven =
         new ProcessBuilder(
             "mvn", "-B", "-P-full", "-Dmaven.test.skip", "-pl", module, "-am", "package");

@@ -18,19 +18,7 @@ final class Terminal {
 
   /** Returns whether standard input and output are connected to a terminal. */
   static boolean isPresent() {
-    return console().filter(Terminal::isTerminal).isPresent();
-  }
-
-  /**
-   * Calls {@code Console.isTerminal}, which was added in Java 22. In earlier versions, a console
-   * exists only if the process is attached to a terminal.
-   */
-  private static boolean isTerminal(Console console) {
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException olderJava) {
-      return true;
-    }
+    return console().filter(Console::isTerminal).isPresent();
   }
 
   /** Returns the console. Without a terminal, some JDK versions return null and others do not. */
