@@ -5,12 +5,18 @@
 
 const assert = require("assert");
 const fs = require("fs");
+const http2 = require("http2");
+const net = require("net");
 const path = require("path");
 const readline = require("readline");
 const { DefaultEventHandlerStrategies, Gateway } = require("fabric-network");
 
 const [mspId, mspDirectory, peerPort, tlsRoot, channel, chaincode] = process.argv.slice(2);
 const BLOCK_TYPES = ["filtered", "full", "private"];
+
+// The test network's endpoints are IP addresses. The SDK passes them as TLS server names, which Node.js 26 rejects.
+const connectHttp2 = http2.connect;
+http2.connect = (url, options) => connectHttp2(url, net.isIP(options.servername) ? { ...options, servername: undefined } : options);
 
 function onlyFile(name) {
   const directory = path.join(mspDirectory, name);
