@@ -19,10 +19,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
-/** The ways to build the node image that the other tests do not use, each in its own JVM. */
+/** Builds the node image from a JDK image, which the other tests do not do. */
 @WithEngine
 @Tag("nightly")
-@EnabledOnOs(value = OS.LINUX, disabledReason = "puts this machine's JDKs into images")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "puts this machine's JDK into an image")
 final class HearsayImageIT {
   private static final String STAND_IN = "hearsay-jdk:stand-in";
 
@@ -50,8 +50,8 @@ final class HearsayImageIT {
         .expectSuccess();
     List<String> before = firstStages();
 
-    try (ChildProcess one = test(ChildProcess.JAVA, "image").start();
-        ChildProcess other = test(ChildProcess.JAVA, "image").start()) {
+    try (ChildProcess one = buildInAnotherJvm().start();
+        ChildProcess other = buildInAnotherJvm().start()) {
       for (ChildProcess each : List.of(one, other)) {
         int exitCode = each.awaitExit();
         assertThat(each.output()).contains("using " + STAND_IN, "blocks [1]");
@@ -68,27 +68,24 @@ final class HearsayImageIT {
         .toList();
   }
 
-  private static ChildProcess test(String java, String jdk) {
+  private static ChildProcess buildInAnotherJvm() {
     return ChildProcess.of(
-            java,
+            ChildProcess.JAVA,
             "-XX:TieredStopAtLevel=1",
             "-cp",
             ChildProcess.CLASS_PATH,
-            HearsayImageIT.class.getName(),
-            jdk)
+            HearsayImageIT.class.getName())
         .environment(Map.of("TESTCONTAINERS_IMAGE_SUBSTITUTOR", StandIn.class.getName()))
         .timeout(Duration.ofMinutes(15));
   }
 
   /** Builds the image, and passes a block between two of its nodes. */
   public static void main(String[] args) {
-    String image = HearsayImage.provide(() -> args[0].equals("host"), MODULE);
+    String image = HearsayImage.provide(/* usesHostJdk= */ () -> false, MODULE);
     try (HearsayNetwork network = HearsayNetwork.of(image).organization("Org1MSP", 2).start()) {
       network.publish("hello");
       network.awaitBlocks();
-      HearsayContainer node = network.node("peer1.org1");
-      System.out.println(node.execute(Map.of(), List.of("java", "-version")).getStderr());
-      System.out.println("blocks " + node.blocks());
+      System.out.println("blocks " + network.node("peer1.org1").blocks());
     }
   }
 
