@@ -67,14 +67,30 @@ public record Transaction(
   }
 
   /**
+   * Returns whether an envelope has the type {@link #CONFIG}. This allocates less than {@link
+   * #read}.
+   */
+  public static boolean isConfiguration(Bytes envelope) {
+    Bytes payload = ProtobufFields.value(envelope, Envelope.PAYLOAD_FIELD_NUMBER);
+    return typeOf(header(payload, Header.CHANNEL_HEADER_FIELD_NUMBER).orElse(Bytes.EMPTY))
+        == CONFIG;
+  }
+
+  /**
    * Returns whether an envelope has a payload and a signature, and is encoded the way Fabric
    * encodes it. A block's data hash covers the concatenated envelopes, so this check is the only
-   * thing that pins down where one transaction ends and the next begins.
+   * thing that pins down where one transaction ends and the next begins. A configuration may lack
+   * the signature, as it does in a genesis block.
    */
   public static boolean isCanonical(Bytes envelope) {
+    return isCanonical(envelope, /* isSigned= */ true)
+        || (isCanonical(envelope, /* isSigned= */ false) && isConfiguration(envelope));
+  }
+
+  private static boolean isCanonical(Bytes envelope, boolean isSigned) {
     ProtobufFields fields = new ProtobufFields(envelope);
     if (!isNextCanonical(fields, Envelope.PAYLOAD_FIELD_NUMBER)
-        || !isNextCanonical(fields, Envelope.SIGNATURE_FIELD_NUMBER)) {
+        || (isSigned && !isNextCanonical(fields, Envelope.SIGNATURE_FIELD_NUMBER))) {
       return false;
     }
     // Fabric keeps unknown fields and writes them last.
@@ -106,6 +122,10 @@ public record Transaction(
 
   /** Returns the transaction type, such as {@link #CONFIG}. */
   public int type() {
+    return typeOf(channelHeader);
+  }
+
+  private static int typeOf(Bytes channelHeader) {
     return (int) ProtobufFields.varint(channelHeader, ChannelHeader.TYPE_FIELD_NUMBER);
   }
 

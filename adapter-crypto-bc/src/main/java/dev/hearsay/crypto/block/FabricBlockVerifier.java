@@ -224,7 +224,8 @@ public final class FabricBlockVerifier {
   // ---- transactions
 
   private Optional<String> problemWithData(Block block) {
-    List<ByteString> transactions = block.getData().getDataList();
+    List<Bytes> transactions =
+        block.getData().getDataList().stream().map(ZeroCopy::toBytes).toList();
     if (transactions.isEmpty()) {
       return Optional.of("it contains no transaction");
     }
@@ -232,10 +233,11 @@ public final class FabricBlockVerifier {
     if (first.isEmpty() || !first.get().channel().equals(channel)) {
       return Optional.of("its first transaction does not belong to channel " + channel);
     }
-    boolean isConfiguration = transactions.size() == 1 && first.get().type() == Transaction.CONFIG;
-    if (!isConfiguration
-        && !transactions.stream().map(ZeroCopy::toBytes).allMatch(Transaction::isCanonical)) {
+    if (!transactions.stream().allMatch(Transaction::isCanonical)) {
       return Optional.of("one of its transactions is malformed");
+    }
+    if (transactions.size() > 1 && transactions.stream().anyMatch(Transaction::isConfiguration)) {
+      return Optional.of("it contains a configuration together with other transactions");
     }
     return BlockHashes.hasValidDataHash(block, hash)
         ? Optional.empty()

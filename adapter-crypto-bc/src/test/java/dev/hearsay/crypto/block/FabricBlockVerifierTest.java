@@ -25,6 +25,7 @@ import dev.hearsay.wire.common.SignatureHeader;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class FabricBlockVerifierTest {
@@ -247,7 +248,24 @@ final class FabricBlockVerifierTest {
     ByteString config = TestBlocks.transaction(CHANNEL, TestBlocks.CONFIG);
     ByteString bare = envelope(config).toBuilder().clearSignature().build().toByteString();
     assertValid(signedBlock(bare));
-    assertRejected(signedBlock(bare, transaction()), "malformed");
+    assertRejected(signedBlock(bare, transaction()), "together with other transactions");
+  }
+
+  @Test
+  void configurationCannotHideATransaction() {
+    ByteString signed = TestBlocks.transaction(CHANNEL, TestBlocks.CONFIG);
+    ByteString bare = envelope(signed).toBuilder().clearSignature().build().toByteString();
+
+    for (ByteString config : List.of(signed, bare)) {
+      Block joined = signedBlock(transaction().concat(config));
+      Block split = signedBlock(transaction(), config);
+      assertThat(joined.getHeader()).isEqualTo(split.getHeader());
+
+      assertRejected(joined, "malformed");
+      assertRejected(split, "together with other transactions");
+      assertThat(Stream.of(joined, split).map(each -> verifier.verifyContent(NUMBER, bytes(each))))
+          .allMatch(BlockVerdict.Refused.class::isInstance);
+    }
   }
 
   @Test

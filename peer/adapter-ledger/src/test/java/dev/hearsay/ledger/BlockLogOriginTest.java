@@ -14,6 +14,7 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.SealCrypto;
+import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +83,14 @@ class BlockLogOriginTest {
   @Test
   void firstBlockMayNameNoHash() {
     assertAccepted(orderer(network).next(10));
+  }
+
+  @Test
+  void storedFirstBlockMayHaveContentThatIsRefusedInANewBlock() {
+    Bytes configuration = SerializedBlocks.transactionsOrNone(genesis.block()).getFirst();
+    BlockMaker orderer = orderer(network);
+
+    assertAccepted(orderer.containing(orderer.transaction(Bytes.utf8("hidden")), configuration));
   }
 
   @Test

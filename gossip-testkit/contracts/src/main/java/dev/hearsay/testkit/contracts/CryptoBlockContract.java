@@ -145,21 +145,45 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
     for (int type : List.of(ENDORSER_TRANSACTION, CONFIG)) {
       Bytes first = TestBlock.transaction(type, CHANNEL, self, "pay 100");
       TestBlock block = unsignedBlock(first, second).signedBy(orderer);
+      TestBlock valid = type == CONFIG ? unsignedBlock(first).signedBy(orderer) : block;
       String kind =
           type == CONFIG ? "a block that begins with a CONFIG transaction, and" : "a block";
       assertInvalidContent(
           kind + " in which two transactions were merged into one malformed envelope",
-          block,
+          valid,
           block.withTransactions(Damage.append(first, second)));
       assertInvalidContent(
           kind + " in which a transaction was split into two malformed envelopes",
-          block,
+          valid,
           block.withTransactions(first, start, end));
       assertInvalidContent(
           kind + " to which an empty envelope was added",
-          block,
+          valid,
           block.withTransactions(first, second, Bytes.EMPTY));
     }
+  }
+
+  /**
+   * A parser reads a transaction that is joined to a configuration as the configuration alone. The
+   * block with two entries has the same hash, so nodes with equal hashes could differ.
+   */
+  @Test
+  void configurationIsAloneInItsBlock() {
+    Bytes ordinary = transaction(CHANNEL, "pay 100");
+    Bytes configuration = TestBlock.transaction(CONFIG, CHANNEL, self, "configuration");
+    TestBlock alone = unsignedBlock(configuration).signedBy(orderer);
+    assertInvalidContent(
+        "a block with one malformed envelope, in which a configuration hides a transaction",
+        alone,
+        unsignedBlock(Damage.append(ordinary, configuration)).signedBy(orderer));
+    assertInvalidContent(
+        "a block whose configuration is not alone, but follows a transaction",
+        alone,
+        unsignedBlock(ordinary, configuration).signedBy(orderer));
+    assertInvalidContent(
+        "a block whose configuration is not alone, but precedes a transaction",
+        alone,
+        unsignedBlock(configuration, ordinary).signedBy(orderer));
   }
 
   @Test

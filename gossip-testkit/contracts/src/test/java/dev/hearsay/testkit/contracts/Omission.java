@@ -97,6 +97,8 @@ enum Omission {
       CryptoContract::dataHashCoversEveryTransaction, "Accepted by: verifyContent()"),
   ENVELOPES(CryptoContract::transactionBoundariesCannotMove, "malformed envelope"),
   ENVELOPE_SIGNATURE(CryptoContract::transactionNeedsASignature, "has no signature"),
+  CONFIGURATION_ALONE(CryptoContract::configurationIsAloneInItsBlock, "is not alone"),
+  CONFIGURATION_ENVELOPE(CryptoContract::configurationIsAloneInItsBlock, "hides a transaction"),
   PADDING(CryptoContract::blockCannotBePadded, "padded"),
   BLOCK_SIGNATURE(CryptoContract::blockSignatureMustBeCorrect, "signature is damaged"),
   HEADER_SIGNATURE(CryptoContract::blockSignatureCoversTheHeader, "Accepted by: verifyHeader()"),

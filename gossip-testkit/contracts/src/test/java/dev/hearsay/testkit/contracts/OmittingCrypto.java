@@ -463,11 +463,26 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
         Omission.PADDING, encoded.length() - block.getData().getSerializedSize() < 1 << 20);
     for (ByteString transaction : data) {
       Envelope envelope = Envelope.parseFrom(transaction);
-      omitted.require(Omission.ENVELOPES, envelope.toByteString().equals(transaction));
+      boolean isCanonical = envelope.toByteString().equals(transaction);
+      omitted.require(
+          Omission.ENVELOPES,
+          isCanonical || (isConfiguration && omitted == Omission.CONFIGURATION_ENVELOPE));
+      omitted.require(
+          Omission.CONFIGURATION_ALONE, data.size() == 1 || typeOf(envelope) != TestBlock.CONFIG);
       omitted.require(
           Omission.ENVELOPE_SIGNATURE, isConfiguration || !envelope.getSignature().isEmpty());
     }
     return block;
+  }
+
+  /** Returns the type of a transaction, or 0 if its payload is malformed. */
+  private static int typeOf(Envelope envelope) {
+    try {
+      Payload payload = Payload.parseFrom(envelope.getPayload());
+      return ChannelHeader.parseFrom(payload.getHeader().getChannelHeader()).getType();
+    } catch (IOException malformed) {
+      return 0;
+    }
   }
 
   private void checkOrderers(Channel channel, Block block) throws IOException {

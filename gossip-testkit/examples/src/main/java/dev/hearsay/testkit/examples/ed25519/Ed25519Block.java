@@ -75,8 +75,11 @@ record Ed25519Block(
     if (!Ed25519Signatures.sha256(data.all(1)).equals(dataHash)) {
       return "its data hash does not match its transactions";
     }
-    if (!isConfiguration(data) && !data.all(1).allMatch(Ed25519Block::isEnvelope)) {
+    if (!data.all(1).allMatch(Ed25519Block::isEnvelope)) {
       return "one of its transactions is malformed";
+    }
+    if (data.all(1).limit(2).count() > 1 && data.all(1).anyMatch(Ed25519Block::isConfiguration)) {
+      return "it contains a configuration together with other transactions";
     }
     return otherBytes > MAX_OTHER_BYTES ? "it has more than 1 MiB outside its transactions" : "";
   }
@@ -85,21 +88,24 @@ record Ed25519Block(
     return Fields.of(transaction).message(1).message(1).message(1);
   }
 
-  /** Returns whether the only transaction is a configuration, whose envelope may be unsigned. */
-  private static boolean isConfiguration(Fields data) throws MalformedMessageException {
-    return data.all(1).limit(2).count() == 1 && channelHeaderOf(data.bytes(1)).number(1) == CONFIG;
+  private static boolean isConfiguration(Bytes transaction) {
+    try {
+      return channelHeaderOf(transaction).number(1) == CONFIG;
+    } catch (MalformedMessageException malformed) {
+      return false;
+    }
   }
 
   /**
-   * Returns whether a transaction begins with its only payload and has one signature. The data hash
-   * does not cover where a transaction ends, so only this rule keeps a peer from splitting or
-   * merging transactions.
+   * Returns whether a transaction begins with its only payload and has one signature, which only a
+   * configuration may lack. The data hash does not cover where a transaction ends, so only this
+   * rule keeps a peer from splitting or merging transactions.
    */
   private static boolean isEnvelope(Bytes transaction) {
     try {
       Fields envelope = Fields.of(transaction);
       return !envelope.single(1).isEmpty()
-          && !envelope.single(2).isEmpty()
+          && (!envelope.single(2).isEmpty() || isConfiguration(transaction))
           && transaction.at(0) == PAYLOAD_TAG;
     } catch (MalformedMessageException malformed) {
       return false;
