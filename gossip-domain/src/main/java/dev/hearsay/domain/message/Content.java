@@ -176,6 +176,11 @@ public sealed interface Content {
     public Payload {
       privateData = List.copyOf(privateData);
     }
+
+    /** Returns the block alone. */
+    public Payload withoutPrivateData() {
+      return new Payload(number, block, List.of());
+    }
   }
 
   /**

@@ -7,6 +7,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.BlockMessages;
+import dev.hearsay.domain.port.MessageCodec;
 import java.util.Optional;
 
 /**
@@ -45,16 +47,22 @@ public record BlockCheck(
 
   /** Returns the same check for the decoded message, or empty if the encoding is invalid. */
   Optional<BlockCheck> decoded() {
-    return encoding
-        .decode(channel, data.payload())
-        .map(original ->
-            new BlockCheck(
-                channel,
-                original,
-                (Content.DataMessage) original.content(),
-                route,
-                ledgerHeight,
-                encoding));
+    return encoding.decode(channel, data.payload()).map(this::of);
+  }
+
+  /**
+   * Returns the same check for the block alone. No signature covers private data, nodes never read
+   * it, and a Fabric peer loses a block whose private data it cannot parse.
+   */
+  BlockCheck withoutPrivateData(MessageCodec codec) {
+    return data.payload().privateData().isEmpty()
+        ? this
+        : of(BlockMessages.encode(codec, channel, data.payload().withoutPrivateData()));
+  }
+
+  private BlockCheck of(SignedMessage other) {
+    var content = (Content.DataMessage) other.content();
+    return new BlockCheck(channel, other, content, route, ledgerHeight, encoding);
   }
 
   @Override

@@ -75,7 +75,8 @@ public final class MessageVerifier {
     try {
       return switch (crypto.verifyBlock(check.channel(), check.number(), check.block())) {
         case BlockVerdict.Valid valid ->
-            new Passed<>(new VerifiedBlock(check, crypto.linkOf(check.block())));
+            new Passed<>(
+                new VerifiedBlock(check.withoutPrivateData(codec), crypto.linkOf(check.block())));
         case BlockVerdict.Refused(String detail) ->
             new Failed<>(isEarly(check) ? Rejection.EARLY_BLOCK : Rejection.BAD_BLOCK, detail);
       };

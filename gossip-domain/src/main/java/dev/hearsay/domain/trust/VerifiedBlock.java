@@ -40,7 +40,10 @@ public final class VerifiedBlock {
     return link;
   }
 
-  /** Returns the data message that contains the block, with its original bytes. */
+  /**
+   * Returns the data message that contains the block. It has its original bytes, unless private
+   * data had to be removed.
+   */
   public SignedMessage message() {
     return check.message();
   }

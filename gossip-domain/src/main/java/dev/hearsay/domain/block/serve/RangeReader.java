@@ -182,8 +182,7 @@ final class RangeReader {
     return inMemory(request, number)
         .map(BlockMessages::payloadOf)
         // Other organizations can request ranges, so a range never includes private data.
-        .map(block ->
-            request.format().isPull() ? block : new Payload(number, block.block(), List.of()))
+        .map(block -> request.format().isPull() ? block : block.withoutPrivateData())
         .or(() ->
             ledgers
                 .apply(request.channel())

@@ -384,10 +384,7 @@ public final class StateTransfer {
   /** Wraps a block in a data message, dropping any private data that came with it. */
   private SignedMessage asMessage(Payload payload) {
     boolean isEncoded = extension.get().acceptedEncoding().isEncoded(payload);
-    return BlockMessages.encode(
-        codec,
-        channel,
-        isEncoded ? payload : new Payload(payload.number(), payload.block(), List.of()));
+    return BlockMessages.encode(codec, channel, isEncoded ? payload : payload.withoutPrivateData());
   }
 
   /**
