@@ -117,11 +117,14 @@ public record CertificateRequest(
 
   private static GeneralNames names(List<String> hosts) {
     return new GeneralNames(
-        hosts.stream()
-            .map(host ->
-                new GeneralName(isIp(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-            .distinct()
-            .toArray(GeneralName[]::new));
+        hosts.stream().map(CertificateRequest::name).distinct().toArray(GeneralName[]::new));
+  }
+
+  /** Writes an IPv4-mapped address as an IPv4 address, because Fabric cannot parse it otherwise. */
+  private static GeneralName name(String host) {
+    return isIp(host)
+        ? new GeneralName(GeneralName.iPAddress, InetAddress.ofLiteral(host).getHostAddress())
+        : new GeneralName(GeneralName.dNSName, host);
   }
 
   /** Returns the host names and IP addresses for which a TLS certificate is valid. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.x509;
 
+import static dev.hearsay.crypto.x509.NameSyntax.isIpv4Mapped;
 import static dev.hearsay.crypto.x509.NameSyntax.octetsOf;
 import static dev.hearsay.crypto.x509.NameSyntax.textOf;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
- * Applies name constraints to alternative names as Fabric does if it is built with Go 1.26
+ * Applies name constraints to alternative names as Fabric does if it is built with Go 1.27
  * (identities §3.5). The rules differ from RFC 5280 in these ways:
  *
  * <ul>
@@ -127,9 +127,5 @@ final class FabricNameConstraints {
         && (address.length != 16 || isIpv4Mapped(address) == isIpv4Mapped(range))
         && IntStream.range(0, address.length)
             .allMatch(i -> ((address[i] ^ range[i]) & range[address.length + i]) == 0);
-  }
-
-  private static boolean isIpv4Mapped(byte[] address) {
-    return new BigInteger(1, address, 0, 12).equals(BigInteger.valueOf(0xffff));
   }
 }

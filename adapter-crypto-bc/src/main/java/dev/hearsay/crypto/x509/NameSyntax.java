@@ -53,7 +53,8 @@ final class NameSyntax {
   /** Returns whether Fabric can parse a certificate that has this alternative name. */
   static boolean isReadable(GeneralName name) {
     if (name.getTagNo() == GeneralName.iPAddress) {
-      return octetsOf(name).length == 4 || octetsOf(name).length == 16;
+      byte[] address = octetsOf(name);
+      return address.length == 4 || (address.length == 16 && !isIpv4Mapped(address));
     }
     return isAscii(name)
         && (name.getTagNo() != GeneralName.uniformResourceIdentifier
@@ -143,10 +144,15 @@ final class NameSyntax {
     return StandardCharsets.US_ASCII.newEncoder().canEncode(textOf(name));
   }
 
+  /** Returns whether an IPv6 address or range begins with {@code ::ffff:}. */
+  static boolean isIpv4Mapped(byte[] address) {
+    return new BigInteger(1, address, 0, 12).equals(BigInteger.valueOf(0xffff));
+  }
+
   /** A range is an IPv4 or IPv6 address, followed by a mask without gaps. */
   private static boolean isRange(byte[] range) {
     int half = range.length / 2;
-    if (range.length != 8 && range.length != 32) {
+    if (range.length != 8 && (range.length != 32 || isIpv4Mapped(range))) {
       return false;
     }
     BigInteger mask = new BigInteger(1, range, half, half);

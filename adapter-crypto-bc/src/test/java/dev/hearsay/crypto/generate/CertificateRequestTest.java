@@ -14,9 +14,11 @@ import dev.hearsay.crypto.x509.Certificate;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,6 +46,22 @@ final class CertificateRequestTest {
             new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyCertSign | KeyUsage.cRLSign));
     assertThat(usage(member)).isEqualTo(new KeyUsage(KeyUsage.digitalSignature));
     assertThat(usage(tls)).isEqualTo(new KeyUsage(KeyUsage.digitalSignature));
+  }
+
+  @Test
+  void ipv4MappedAddressIsWrittenAsAnIpv4Address() {
+    TestOrg org = new TestOrg("Org1MSP");
+    List<String> hosts = List.of("::ffff:127.0.0.1", "127.0.0.1", "::1");
+
+    Certificate tls =
+        org.root()
+            .issue(
+                CertificateRequest.tls("peer", hosts, KeyPairs.publicKey(org.keys()), BEGIN, END));
+
+    assertThat(tls.alternativeNames())
+        .containsExactly(
+            new GeneralName(GeneralName.iPAddress, "127.0.0.1"),
+            new GeneralName(GeneralName.iPAddress, "::1"));
   }
 
   private static KeyUsage usage(Certificate certificate) throws IOException {

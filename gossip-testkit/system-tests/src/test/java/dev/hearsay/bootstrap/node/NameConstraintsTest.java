@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Alternative names get the verdict of Fabric, if Fabric is built with Go 1.26. */
+/** Alternative names get the verdict of Fabric, if Fabric is built with Go 1.27. */
 class NameConstraintsTest {
   private static final OrgId ORG = new OrgId("Org2MSP");
   private static final ChannelId CHANNEL = ChannelId.of("constrained");
@@ -94,6 +94,8 @@ class NameConstraintsTest {
     "+ip=10.0.0.0/8, ip=10.1.2.3, true, true",
     "+ip=10.0.0.0/8, ip=::1, true, false",
     "-ip=10.0.0.0/8, ip=11.1.2.3, true, true",
+    "-ip=10.0.0.0/8, ip=::ffff:11.1.2.3, true, false",
+    "-ip=::ffff:10.0.0.0/104, dns=example.com, true, false",
     "+upn=@example.com, upn=peer0@example.com, false, true",
     "+upn=@example.com, dns=example.com, true, false",
     "+dir=O=Org1, dir=O=Other, false, true"
@@ -114,6 +116,8 @@ class NameConstraintsTest {
     "-email=example.com, email=ops@org1.example.com",
     "-dns=secret.example.com, dns=*.example.com",
     "+dns=example.com, uri=urn:uuid:1234",
+    "-ip=10.0.0.0/8, ip=::ffff:11.1.2.3",
+    "-ip=::ffff:10.0.0.0/104, dns=example.com",
     "+upn=@example.com, dns=example.com"
   })
   void signerThatOnlyFabricRefusesRemainsValidInHistory(String constraint, String name) {
