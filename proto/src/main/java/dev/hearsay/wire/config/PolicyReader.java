@@ -36,6 +36,9 @@ final class PolicyReader {
    */
   private static final int MAX_DEPTH = 20;
 
+  private static final Policy.OfSigners NEVER_SATISFIED =
+      Policy.OfSigners.one(new Principal.Nobody());
+
   private final BoundedParser parser;
 
   /**
@@ -99,14 +102,16 @@ final class PolicyReader {
   }
 
   /**
-   * Reads a signature policy.
+   * Reads the signature policy of a collection. As in Fabric v3.1.6, a policy with a negative count
+   * admits nobody. A channel's policy may have such a count, because stored ledgers can contain
+   * one.
    *
    * @param name the policy's name, for error messages
    * @throws UnusableConfigException if the policy is malformed; the message identifies the policy
    */
   Policy.OfSigners readSignaturePolicy(String name, SignaturePolicyEnvelope policy) {
     try {
-      return ofSigners(policy);
+      return hasNegativeCount(policy.getRule()) ? NEVER_SATISFIED : ofSigners(policy);
     } catch (TooManyFieldsException tooComplex) {
       throw UnusableConfigException.tooComplex(tooComplex);
     } catch (IllegalArgumentException wrong) {
@@ -114,16 +119,20 @@ final class PolicyReader {
     }
   }
 
+  private static boolean hasNegativeCount(SignaturePolicy rule) {
+    return rule.getNOutOf().getN() < 0
+        || rule.getNOutOf().getRulesList().stream().anyMatch(PolicyReader::hasNegativeCount);
+  }
+
+  /** Fabric loads a policy with an unknown rule, so it must not make the configuration unusable. */
   private static Policy ofGroups(String group, ImplicitMetaPolicy wire) {
-    Policy.Share share =
-        switch (wire.getRule()) {
-          case ANY -> Policy.Share.ANY;
-          case ALL -> Policy.Share.ALL;
-          case MAJORITY -> Policy.Share.MAJORITY;
-          case UNRECOGNIZED ->
-              throw new IllegalArgumentException("unknown rule " + wire.getRuleValue());
-        };
-    return new Policy.OfGroups(fromGroup(group, wire.getSubPolicy()), share);
+    String policy = fromGroup(group, wire.getSubPolicy());
+    return switch (wire.getRule()) {
+      case ANY -> new Policy.OfGroups(policy, Policy.Share.ANY);
+      case ALL -> new Policy.OfGroups(policy, Policy.Share.ALL);
+      case MAJORITY -> new Policy.OfGroups(policy, Policy.Share.MAJORITY);
+      case UNRECOGNIZED -> NEVER_SATISFIED;
+    };
   }
 
   /**

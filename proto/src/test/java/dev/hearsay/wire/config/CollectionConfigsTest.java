@@ -51,6 +51,23 @@ class CollectionConfigsTest {
         .hasMessageContaining("policy of collection open: a rule is empty");
   }
 
+  @Test
+  void policyWithANegativeCountAdmitsNobody() {
+    StaticCollectionConfig.Builder open = collection("open", "Org1MSP").toBuilder();
+    var policy = open.getMemberOrgsPolicyBuilder().getSignaturePolicyBuilder();
+    policy
+        .getRuleBuilder()
+        .getNOutOfBuilder()
+        .setN(1)
+        .addRulesBuilder()
+        .getNOutOfBuilder()
+        .setN(-1);
+
+    CollectionConfig found = CollectionConfigs.find(serialized(open.build()), "open").orElseThrow();
+
+    assertThat(found.admits(Peers.one(new OrgId("Org2MSP"), PEER))).isFalse();
+  }
+
   private static StaticCollectionConfig collection(String name, String mspId) {
     MSPRole member = MSPRole.newBuilder().setMspIdentifier(mspId).build();
     SignaturePolicyEnvelope policy =

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.config.Consenter;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
@@ -15,12 +16,15 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Policy;
 import dev.hearsay.domain.policy.PolicyGroup;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Principal.InRole;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.policy.Rule;
+import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.wire.common.BlockDataHashingStructure;
 import dev.hearsay.wire.common.Capabilities;
 import dev.hearsay.wire.common.Capability;
@@ -347,11 +351,30 @@ class ConfigBlocksTest {
     "3, 01, /Channel/Application/Readers",
     "1, 0801, unknown version 1",
     "1, '', a rule is empty",
-    "1, 12020800, principal 0 of 0",
-    "3, 1009, unknown rule 9"
+    "1, 12020800, principal 0 of 0"
   })
   void invalidPolicyIsRejected(int type, String hex, String reason) {
     assertRejected(GENESIS.policy("Application", "Readers", type, ByteString.fromHex(hex)), reason);
+  }
+
+  @Test
+  void policyWithAnUnknownRuleIsNeverSatisfied() {
+    ByteString unknownRule = ByteString.fromHex("0a0752656164657273" + "1009");
+    Signers member = Peers.one(new OrgId("Org1MSP"), new PeerIdentity(Bytes.utf8("peer")));
+    ChannelRules rules = read(GENESIS.policy("Application", "Readers", 3, unknownRule)).rules();
+
+    assertThat(read(GENESIS).rules().mayRead(member)).isTrue();
+    assertThat(rules.mayRead(member)).isFalse();
+    assertThat(rules.mayRead(new Peers(List.of()))).isFalse();
+  }
+
+  /** Fabric v2.5.17 orders such a configuration, so a ledger can contain it. */
+  @Test
+  void policyWithANegativeCountIsAlwaysSatisfied() {
+    ByteString minusOne = ByteString.fromHex("120d120b" + "08ffffffffffffffffff01");
+    ChannelRules rules = read(GENESIS.policy("Application", "Readers", 1, minusOne)).rules();
+
+    assertThat(rules.mayRead(new Peers(List.of()))).isTrue();
   }
 
   /** Fabric peers accept these too. Rejecting one would stop the ledger at its block. */
