@@ -123,7 +123,7 @@ final class ChannelMspManager {
           .filter(member -> member.key().verify(signed.signature(), signed.data()))
           .ifPresent(member -> signers.put(member.identifier(), member));
     }
-    return new MemberSigners(List.copyOf(signers.values()), msps);
+    return new MemberSigners(List.copyOf(signers.values()), msps, signatures);
   }
 
   private Optional<Member> member(PeerIdentity identity) {
@@ -167,8 +167,22 @@ final class ChannelMspManager {
    * revoked.)
    *
    * @param members the signers, without duplicates
+   * @param claimed the signatures from which the signers were selected, or none if they were known
    */
-  private record MemberSigners(List<Member> members, MspManager msps) implements Signers {
+  private record MemberSigners(List<Member> members, MspManager msps, List<SignedData> claimed)
+      implements Signers {
+
+    MemberSigners(List<Member> members, MspManager msps) {
+      this(members, msps, List.of());
+    }
+
+    @Override
+    public Optional<String> unverifiable() {
+      return claimed.stream()
+          .flatMap(signed -> ParsedIdentity.parse(signed.signer()).stream())
+          .flatMap(signer -> msps.unsupportedAlgorithmAbove(signer).stream())
+          .findFirst();
+    }
 
     @Override
     public int count() {

@@ -117,6 +117,12 @@ final class MspManager {
     return validation;
   }
 
+  /** See {@link Msp#unsupportedAlgorithmAbove}. */
+  Optional<String> unsupportedAlgorithmAbove(ParsedIdentity identity) {
+    return Optional.ofNullable(msps.get(identity.org()))
+        .flatMap(shared -> shared.msp().unsupportedAlgorithmAbove(identity.idBytes()));
+  }
+
   /** Returns whether the identity's MSP is known and can deserialize the identity. */
   boolean canDeserialize(ParsedIdentity identity) {
     SharedMsp shared = msps.get(identity.org());

@@ -69,7 +69,7 @@ final class MspPool {
           "its MSP is called '" + decoded.get().mspId() + "'",
           "give the organization the same name as its MSP");
     }
-    return decoded.map(msp -> Msp.of(msp, config.rules().level(), provider));
+    return decoded.map(msp -> Msp.ofChannel(msp, config.rules().level(), provider));
   }
 
   /** A place in the pool. It exists while its MSP is being parsed or used. */

@@ -11,13 +11,17 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.ConfigUpdateMaker;
 import dev.hearsay.crypto.fixture.Providers;
 import dev.hearsay.crypto.fixture.TestOrg;
+import dev.hearsay.crypto.generate.CertificateAuthority;
 import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.Capabilities;
 import dev.hearsay.wire.common.Capability;
@@ -247,6 +251,47 @@ class ConfigValidatorTest {
 
     assertThat(refused(after(GENESIS, inOrg1(org -> org.putValues("MSP", other)), ADMIN1)))
         .startsWith("value /Channel/Application/Org1MSP/MSP changes its MSP ID");
+  }
+
+  // ---- unsupported algorithms
+
+  private static final CertificateAuthority ED448 =
+      new TestOrg(
+              "Org1MSP", SignatureAlgorithm.named("ed448").keys("Ed448").signature("Ed448").build())
+          .root();
+
+  /** Returns a block in which the first organization has added a CA with an unsupported key. */
+  private Bytes withUnsupportedCa() {
+    List<Certificate> roots = List.of(ORG1.root().certificate(), ED448.certificate());
+    Bytes msp = ORG1.inChannel(ORG1.configuration(roots, List.of(), List.of())).msp();
+    ConfigValue value =
+        ConfigValue.newBuilder()
+            .setModPolicy("Admins")
+            .setValue(ZeroCopy.toByteString(msp))
+            .build();
+    ConfigEnvelope update = after(GENESIS, inOrg1(org -> org.putValues("MSP", value)), ADMIN1);
+    accepted(GENESIS, update);
+    return block(update);
+  }
+
+  @Test
+  void unsupportedCaStopsOnlyAnUpdateThatNeedsIt() {
+    Bytes current = withUnsupportedCa();
+    SigningIdentity admin = ORG1.signer(ED448, "admin", Role.ADMIN);
+
+    assertThat(accepted(current, after(current, anchor(7051), admin, ADMIN1)).sequence())
+        .isEqualTo(2);
+    assertThat(refused(validate(current, block(after(current, anchor(7051), admin)))))
+        .contains("Org1MSP/Admins (the ED448 key of 'ca'");
+  }
+
+  @Test
+  void updateIsNotIgnoredIfAnUnsupportedCaVouchesForItsSigner() {
+    Bytes current = withUnsupportedCa();
+    SigningIdentity orderer = ORG1.signer(ED448, "orderer", Role.ORDERER);
+
+    assertThat(refused(validate(current, block(orderer, after(current, anchor(7051), ADMIN1)))))
+        .contains("cannot be verified: the ED448 key of 'ca'");
   }
 
   // ---- versions

@@ -86,7 +86,7 @@ class GrpcOrdererClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ML_DSA")
   @Tag("slow")
   void certificateOfAnOrdererMayHaveAnyKey(KeyType type) {
     TestOrderer orderer = orderers.start(authority.issue(type, "orderer", TestNodes.HOST));

@@ -9,6 +9,7 @@ import dev.hearsay.pki.TestAuthority.Issued;
 import dev.hearsay.testkit.contracts.CommStation;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ class TlsKeyTypesTest {
   void eachNodeConnectsToEachOther(KeyType authorityType) {
     TestAuthority authority = new TestAuthority(folder, "authority", authorityType);
     Map<KeyType, TransportSecurity> certificates = new EnumMap<>(KeyType.class);
-    for (KeyType type : KeyType.values()) {
+    for (KeyType type : EnumSet.complementOf(EnumSet.of(KeyType.ML_DSA))) {
       Issued files = authority.issue(type, type.name(), TestNodes.HOST);
       certificates.put(type, TestNodes.verifyingClients(files, authority.root()));
     }

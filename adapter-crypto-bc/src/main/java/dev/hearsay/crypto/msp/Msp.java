@@ -2,10 +2,12 @@
 package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.msp.MspAuthorities.Unsupported;
 import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.msp.MspValidation.Rejected;
 import dev.hearsay.crypto.msp.MspValidation.Step;
 import dev.hearsay.crypto.signature.HashFamily;
+import dev.hearsay.crypto.signature.KeyKind;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.VerificationKey;
 import dev.hearsay.crypto.x509.Certificate;
@@ -72,6 +74,7 @@ public final class Msp {
       @Nullable List<MspPart> localFiles,
       ChannelLevel level,
       SignatureProvider provider,
+      Unsupported unsupported,
       BiFunction<Authorities, Revocations, MspAuthorities> caRules) {
     String where = "MSP " + configuration.mspId();
     if (configuration.mspId().isEmpty()) {
@@ -88,7 +91,8 @@ public final class Msp {
     var signatures = new CertificateSignatureVerifier(provider);
     var revocations = Revocations.parse(configuration.revocations(), localFiles, signatures);
     this.authorities = caRules.apply(configuration.authorities(), revocations);
-    MspAuthorities tls = MspAuthorities.of(configuration.tlsAuthorities(), revocations);
+    MspAuthorities tls =
+        MspAuthorities.of(configuration.tlsAuthorities(), revocations, unsupported);
     this.crlProblems =
         revocations.problems(
             configuration.revocations(),
@@ -148,9 +152,36 @@ public final class Msp {
    */
   public static Msp of(
       MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
-    Msp msp = new Msp(configuration, /* localFiles= */ null, level, provider, MspAuthorities::of);
-    msp.checkAdmins(configuration.admins());
+    return of(configuration, /* localFiles= */ null, level, provider, Unsupported.REFUSED);
+  }
+
+  private static Msp of(
+      MspConfiguration configuration,
+      @Nullable List<MspPart> localFiles,
+      ChannelLevel level,
+      SignatureProvider provider,
+      Unsupported unsupported) {
+    Msp msp =
+        new Msp(
+            configuration,
+            localFiles,
+            level,
+            provider,
+            unsupported,
+            (cas, revocations) -> MspAuthorities.of(cas, revocations, unsupported));
+    msp.checkAdmins(configuration.admins(), unsupported);
     return msp;
+  }
+
+  /**
+   * Works like {@link #of(MspConfiguration, ChannelLevel, SignatureProvider)}, but for an existing
+   * channel. A CA or an administrator that depends on an unsupported algorithm is not an error
+   * there, but can neither issue valid certificates nor sign.
+   */
+  @InternalApi
+  public static Msp ofChannel(
+      MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
+    return of(configuration, /* localFiles= */ null, level, provider, Unsupported.POWERLESS);
   }
 
   /**
@@ -161,15 +192,8 @@ public final class Msp {
    */
   public static Msp ofDirectory(
       Path directory, MspConfiguration configuration, SignatureProvider provider) {
-    Msp msp =
-        new Msp(
-            configuration,
-            new MspFiles(directory).mayContainCrls(),
-            ChannelLevel.V3_0,
-            provider,
-            MspAuthorities::of);
-    msp.checkAdmins(configuration.admins());
-    return msp;
+    List<MspPart> files = new MspFiles(directory).mayContainCrls();
+    return of(configuration, files, ChannelLevel.V3_0, provider, Unsupported.REFUSED);
   }
 
   /** Creates the MSP of a {@link PemIdentity}, which has no administrators or roles. */
@@ -193,6 +217,7 @@ public final class Msp {
         files,
         ChannelLevel.V3_0,
         provider,
+        Unsupported.REFUSED,
         (cas, revocations) -> MspAuthorities.ofBundle(cas, revocations, clock));
   }
 
@@ -270,6 +295,16 @@ public final class Msp {
     };
   }
 
+  /** Names the unsupported algorithm that keeps a PEM certificate's chain from being verified. */
+  @InternalApi
+  public Optional<String> unsupportedAlgorithmAbove(Bytes pem) {
+    return Certificate.parsePem(pem).map(authorities::verifyChain).orElse(null)
+                instanceof ChainVerifier.Invalid invalid
+            && invalid.unsupported()
+        ? Optional.of(invalid.reason())
+        : Optional.empty();
+  }
+
   private sealed interface Deserialization {
     record Done(Certificate certificate, VerificationKey key, ChainVerifier.Result chain)
         implements Deserialization {}
@@ -292,7 +327,8 @@ public final class Msp {
     if (key.isEmpty() || certificate.requiredLevel().compareTo(level) > 0) {
       String reason =
           key.isEmpty()
-              ? "it is not one of " + provider.supportedKeys()
+              ? "its %s is not one of %s"
+                  .formatted(KeyKind.of(certificate.publicKey()), provider.supportedKeys())
               : "Ed25519 needs the channel capability " + certificate.requiredLevel();
       return new Deserialization.Failed(
           Rejected.undeserializable("the key of " + certificate + " is not supported: " + reason));
@@ -404,14 +440,21 @@ public final class Msp {
    * Checks the admin certificates. At least one is required unless the MSP identifies
    * administrators by an organizational unit.
    */
-  private void checkAdmins(List<MspPart> listed) {
+  private void checkAdmins(List<MspPart> listed, Unsupported unsupported) {
     if (listed.isEmpty() && !units.defines(Role.ADMIN)) {
       throw new CryptoConfigurationException(
           "MSP " + org,
           "it has neither administrators nor an admin role",
           "add a certificate to admincerts, or enable NodeOUs with an AdminOUIdentifier");
     }
-    listed.forEach(this::checkAdmin);
+    listed.stream()
+        .filter(admin -> unsupported == Unsupported.REFUSED || !isUnsupported(admin.content()))
+        .forEach(this::checkAdmin);
+  }
+
+  private boolean isUnsupported(Bytes pem) {
+    return unsupportedAlgorithmAbove(pem).isPresent()
+        || Certificate.parsePem(pem).filter(own -> !provider.supports(own.publicKey())).isPresent();
   }
 
   /**

@@ -22,6 +22,14 @@ import java.util.stream.Stream;
  */
 final class MspAuthorities {
 
+  /** What becomes of a configured certificate that depends on an unsupported algorithm. */
+  enum Unsupported {
+    /** The configuration is invalid. This suits files that the node's operator can correct. */
+    REFUSED,
+    /** The certificate vouches for nobody. A channel must outlast what other organizations add. */
+    POWERLESS
+  }
+
   private final List<Certificate> certificates;
   private final ChainVerifier chains;
   private final Set<Certificate> withIntermediates;
@@ -71,7 +79,8 @@ final class MspAuthorities {
    *
    * @throws CryptoConfigurationException if one of them is not a valid CA
    */
-  static MspAuthorities of(Authorities configured, Revocations revocations) {
+  static MspAuthorities of(
+      Authorities configured, Revocations revocations, Unsupported unsupported) {
     List<Authority> roots = configured.roots().stream().map(Authority::parse).toList();
     List<Authority> intermediates =
         configured.intermediates().stream().map(Authority::parse).toList();
@@ -79,8 +88,8 @@ final class MspAuthorities {
         new ChainVerifier(
             certificates(roots), certificates(intermediates), revocations.signatures());
     return new MspAuthorities(
-        checked(roots, chains, revocations),
-        checked(intermediates, chains, revocations),
+        checked(roots, chains, revocations, unsupported),
+        checked(intermediates, chains, revocations, unsupported),
         revocations);
   }
 
@@ -106,14 +115,19 @@ final class MspAuthorities {
   }
 
   private static List<Certificate> checked(
-      List<Authority> authorities, ChainVerifier chains, Revocations revocations) {
+      List<Authority> authorities,
+      ChainVerifier chains,
+      Revocations revocations,
+      Unsupported unsupported) {
     List<Certificate> checked = new ArrayList<>();
     for (Authority authority : authorities) {
       Certificate certificate = authority.certificate();
       if (!certificate.isCa()) {
         throw authority.unusable("it is not a CA certificate");
       }
-      revocations.signatures().requireSupported(authority.origin(), certificate);
+      if (unsupported == Unsupported.REFUSED) {
+        revocations.signatures().requireSupported(authority.origin(), certificate);
+      }
       if (certificate.subjectKeyIdentifier().isEmpty()) {
         throw authority.unusable("it has no subject key identifier");
       }
@@ -121,6 +135,9 @@ final class MspAuthorities {
           switch (chains.verify(certificate)) {
             case ChainVerifier.Valid(List<Certificate> chain) when chain.size() == 1 -> certificate;
             case ChainVerifier.Valid(List<Certificate> chain) -> chain.get(1);
+            case ChainVerifier.Invalid invalid
+                when invalid.unsupported() && unsupported == Unsupported.POWERLESS ->
+                certificate;
             case ChainVerifier.Invalid invalid -> throw authority.unusable(invalid.reason());
           };
       if (!issuer.equals(certificate)) {
@@ -174,7 +191,8 @@ final class MspAuthorities {
 
   /**
    * Returns a CA's certifiers identifier, which is a hash of the CA's certificate chain, including
-   * its own certificate. All certificates that the CA issues share this identifier.
+   * its own certificate. All certificates that the CA issues share this identifier. A CA without a
+   * valid chain has an identifier that no member shares.
    *
    * @throws CryptoConfigurationException if {@code part} is not the certificate of one of the
    *     organization's CAs
@@ -184,9 +202,9 @@ final class MspAuthorities {
     return certificates.stream()
         .filter(named::equalsExceptSignature)
         .findFirst()
-        .map(chains::verify)
-        .filter(ChainVerifier.Valid.class::isInstance)
-        .map(valid -> certifiersIdentifier(((ChainVerifier.Valid) valid).chain(), hash))
+        .map(
+            ca -> chains.verify(ca) instanceof ChainVerifier.Valid(var chain) ? chain : List.of(ca))
+        .map(chain -> certifiersIdentifier(chain, hash))
         .orElseThrow(() ->
             part.unusable(
                 "the certificate " + named + " is not one of this organization's CAs",

@@ -2,7 +2,9 @@
 
 package dev.hearsay.crypto.signature;
 
+import dev.hearsay.domain.InternalApi;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.ECNamedCurveTable;
@@ -10,12 +12,17 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 
 /** A utility that describes the type of a public key for error messages. */
-final class KeyKind {
+@InternalApi
+public final class KeyKind {
 
   private KeyKind() {}
 
-  static String of(SubjectPublicKeyInfo key) {
+  /** Returns a phrase such as "key on the curve secp256k1". */
+  public static String of(SubjectPublicKeyInfo key) {
     AlgorithmIdentifier algorithm = key.getAlgorithm();
+    if (algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
+      return "RSA-PSS key";
+    }
     if (!algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)) {
       return new DefaultAlgorithmNameFinder().getAlgorithmName(algorithm) + " key";
     }

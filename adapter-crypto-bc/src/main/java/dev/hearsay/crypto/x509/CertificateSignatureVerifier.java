@@ -4,6 +4,7 @@ package dev.hearsay.crypto.x509;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.signature.EcdsaSignature;
 import dev.hearsay.crypto.signature.HashFamily;
+import dev.hearsay.crypto.signature.KeyKind;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
@@ -15,22 +16,25 @@ import java.security.Signature;
 import java.security.spec.PSSParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.oiw.OIWObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.operator.ContentVerifier;
+import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 
 /**
  * A verifier for CA signatures on certificates and CRLs. It supports ECDSA, RSA and Ed25519 with
- * SHA-256 or a longer hash, plus any algorithms added with {@link SignatureProvider#with}. As in
- * Fabric, only a CRL may use SHA-1. Thread-safe.
+ * SHA-256 or a longer hash, ML-DSA, and any algorithms added with {@link SignatureProvider#with}.
+ * As in Fabric, only a CRL may use SHA-1. Thread-safe.
  */
 public final class CertificateSignatureVerifier {
 
@@ -51,6 +55,13 @@ public final class CertificateSignatureVerifier {
   private static final Set<ASN1ObjectIdentifier> RSA_WITH_SHA1 =
       Set.of(PKCSObjectIdentifiers.sha1WithRSAEncryption, OIWObjectIdentifiers.sha1WithRSA);
 
+  /** The JDK's names for ML-DSA, whose keys and signatures have the same identifier (RFC 9881). */
+  private static final Map<AlgorithmIdentifier, String> ML_DSA =
+      Map.of(
+          new AlgorithmIdentifier(NISTObjectIdentifiers.id_ml_dsa_44), "ML-DSA-44",
+          new AlgorithmIdentifier(NISTObjectIdentifiers.id_ml_dsa_65), "ML-DSA-65",
+          new AlgorithmIdentifier(NISTObjectIdentifiers.id_ml_dsa_87), "ML-DSA-87");
+
   /** The algorithm that nearly all CAs in Fabric networks use. */
   private static final AlgorithmIdentifier ECDSA_WITH_SHA256 =
       new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
@@ -59,7 +70,8 @@ public final class CertificateSignatureVerifier {
 
   /**
    * Creates a verifier. Where possible, it uses the same library that verifies the signatures of
-   * identities. Otherwise, it uses the JDK for RSA and Bouncy Castle for everything else.
+   * identities. Otherwise, it uses the JDK for RSA and ML-DSA, and Bouncy Castle for everything
+   * else.
    */
   public CertificateSignatureVerifier(SignatureProvider libraries) {
     this.libraries = libraries;
@@ -93,8 +105,7 @@ public final class CertificateSignatureVerifier {
    */
   public void requireSupported(String where, Certificate authority) {
     SubjectPublicKeyInfo key = authority.publicKey();
-    if (!key.getAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption)
-        && !libraries.supports(key)) {
+    if (!supports(key)) {
       throw libraries.unsupported(where, key);
     }
     if (libraries.authorityKey(key, authority.signatureAlgorithm()).isPresent()
@@ -107,6 +118,35 @@ public final class CertificateSignatureVerifier {
     }
   }
 
+  private boolean supports(SubjectPublicKeyInfo authority) {
+    return authority.getAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption)
+        || ML_DSA.containsKey(authority.getAlgorithm())
+        || libraries.supports(authority);
+  }
+
+  /**
+   * Names the algorithm that makes it impossible to tell whether {@code issuer} has signed {@code
+   * certificate}, or returns empty if the signature can be verified.
+   */
+  Optional<String> unsupportedAlgorithm(Certificate certificate, Certificate issuer) {
+    if (!supports(issuer.publicKey())) {
+      return Optional.of(
+          "the %s of %s is not supported".formatted(KeyKind.of(issuer.publicKey()), issuer));
+    }
+    AlgorithmIdentifier algorithm = certificate.signatureAlgorithm();
+    ASN1ObjectIdentifier id = algorithm.getAlgorithm();
+    if (ECDSA.contains(id)
+        || RSA.containsKey(id)
+        || ML_DSA.containsKey(algorithm)
+        || id.equals(EdECObjectIdentifiers.id_Ed25519)
+        || libraries.authorityKey(issuer.publicKey(), algorithm).isPresent()) {
+      return Optional.empty();
+    }
+    String name =
+        usesSha1(algorithm) ? "SHA-1" : new DefaultAlgorithmNameFinder().getAlgorithmName(id);
+    return Optional.of(certificate + " is signed with " + name + ", which is not supported");
+  }
+
   boolean verify(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
     return libraries
@@ -115,7 +155,7 @@ public final class CertificateSignatureVerifier {
         .orElseGet(() -> verifyStandard(key, algorithm, message, signature));
   }
 
-  static boolean usesSha1(AlgorithmIdentifier algorithm) {
+  private static boolean usesSha1(AlgorithmIdentifier algorithm) {
     ASN1ObjectIdentifier id = algorithm.getAlgorithm();
     return RSA_WITH_SHA1.contains(id) || id.equals(X9ObjectIdentifiers.ecdsa_with_SHA1);
   }
@@ -131,7 +171,7 @@ public final class CertificateSignatureVerifier {
     }
     ASN1ObjectIdentifier id = algorithm.getAlgorithm();
     if (RSA_WITH_SHA1.contains(id)) {
-      return verifyRsa("SHA1withRSA", key, algorithm, message, signature);
+      return verifyWithJdk("RSA", "SHA1withRSA", key, algorithm, message, signature);
     }
     return (ECDSA.contains(id) || usesSha1(algorithm))
         && libraries.supports(key)
@@ -151,7 +191,12 @@ public final class CertificateSignatureVerifier {
     ASN1ObjectIdentifier id = algorithm.getAlgorithm();
     String rsa = RSA.get(id);
     if (rsa != null) {
-      return verifyRsa(rsa, key, algorithm, message, signature);
+      return verifyWithJdk("RSA", rsa, key, algorithm, message, signature);
+    }
+    String mlDsa = ML_DSA.get(algorithm);
+    if (mlDsa != null) {
+      return algorithm.equals(key.getAlgorithm())
+          && verifyWithJdk(mlDsa, mlDsa, key, algorithm, message, signature);
     }
     if (algorithm.equals(ECDSA_WITH_SHA256) && verifyEcdsaWithSha256(key, message, signature)) {
       return true;
@@ -166,11 +211,12 @@ public final class CertificateSignatureVerifier {
   }
 
   /**
-   * Verifies an RSA signature with the JDK, which limits the sizes of the modulus, the exponent and
-   * the salt. Bouncy Castle is not used, because it would test the modulus for primality and
-   * allocate as much memory for the salt as the sender's PSS parameters specify.
+   * Verifies a signature with the JDK, which limits the sizes of RSA's modulus, exponent and salt.
+   * Bouncy Castle is not used, because it would test the modulus for primality and allocate as much
+   * memory for the salt as the sender's PSS parameters specify.
    */
-  private static boolean verifyRsa(
+  private static boolean verifyWithJdk(
+      String keyType,
       String name,
       SubjectPublicKeyInfo key,
       AlgorithmIdentifier algorithm,
@@ -184,7 +230,7 @@ public final class CertificateSignatureVerifier {
         verifier.setParameter(parameters.getParameterSpec(PSSParameterSpec.class));
       }
       verifier.initVerify(
-          KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(key.getEncoded())));
+          KeyFactory.getInstance(keyType).generatePublic(new X509EncodedKeySpec(key.getEncoded())));
       verifier.update(message.asByteBuffer());
       return verifier.verify(signature.toArray());
     } catch (GeneralSecurityException | IOException | RuntimeException invalid) {

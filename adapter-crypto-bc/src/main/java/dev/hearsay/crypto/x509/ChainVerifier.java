@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 
 /**
  * A verifier that builds and checks the chain from a certificate to a root CA, following the rules
@@ -100,9 +99,16 @@ public final class ChainVerifier {
    * The result for a certificate that has no valid chain, or more than one.
    *
    * @param issuerKnown whether one of the CAs issued the certificate
+   * @param unsupported whether a chain may exist that uses an unsupported algorithm, which the
+   *     reason then names
    * @param reason a one-line explanation for logs
    */
-  public record Invalid(boolean issuerKnown, String reason) implements Result {}
+  public record Invalid(boolean issuerKnown, boolean unsupported, String reason) implements Result {
+
+    Invalid(boolean issuerKnown, String reason) {
+      this(issuerKnown, /* unsupported= */ false, reason);
+    }
+  }
 
   /**
    * Verifies the chain of {@code certificate}. A root is its own chain. If Fabric's name
@@ -196,6 +202,7 @@ public final class ChainVerifier {
     private int verifiedSignatures;
     private boolean issuerKnown;
     private String reason = "";
+    private String unsupportedAlgorithm = "";
 
     Search(Instant time, BiPredicate<CertificateExtensions, List<Certificate>> permitsNames) {
       this.time = time;
@@ -213,6 +220,9 @@ public final class ChainVerifier {
       }
       if (isRoot && !issuerKnown) {
         add(List.of(leaf));
+      }
+      if (chains.isEmpty() && reason.isEmpty() && !unsupportedAlgorithm.isEmpty()) {
+        return new Invalid(issuerKnown, /* unsupported= */ true, unsupportedAlgorithm);
       }
       chains.sort(Comparator.comparing(ChainVerifier::firstExpiration).reversed());
       return switch (rules instanceof MspRules ? chains.size() : Math.min(chains.size(), 1)) {
@@ -246,15 +256,8 @@ public final class ChainVerifier {
         return false;
       }
       if (!signatures.isSignedBy(last, authority)) {
-        if (authority
-            .publicKey()
-            .getAlgorithm()
-            .getAlgorithm()
-            .equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
-          reason = authority + " has an RSA-PSS key, which is not supported";
-        } else if (CertificateSignatureVerifier.usesSha1(last.signatureAlgorithm())) {
-          reason = last + " is signed with SHA-1, which is not supported";
-        }
+        unsupportedAlgorithm =
+            signatures.unsupportedAlgorithm(last, authority).orElse(unsupportedAlgorithm);
         return false;
       }
       issuerKnown = true;

@@ -125,19 +125,25 @@ public final class TlsFileReader {
             "convert it with 'openssl x509 -in FILE -out NEWFILE'",
             e);
       }
-      throw String.valueOf(e.getMessage()).contains("named curve")
+      throw hasUnknownCurve(e)
           ? unsupportedKey(file, "on a curve")
           : unusable(file, "is not a PEM certificate", "provide PEM certificates", e);
     }
   }
 
+  private static boolean hasUnknownCurve(CertificateException failure) {
+    return String.valueOf(failure.getMessage()).contains("named curve");
+  }
+
   /**
-   * Parses CA certificates, each of which may be PEM- or DER-encoded.
+   * Parses CA certificates, each of which may be PEM- or DER-encoded. A CA on a curve that the JDK
+   * does not know is omitted, so that a channel's other CAs remain usable.
    *
-   * @throws IllegalArgumentException if one of them is not a certificate
+   * @throws IllegalArgumentException if one of them is not a certificate, or if all are omitted
    */
   public static List<X509Certificate> authorities(List<Bytes> certificates) {
     List<X509Certificate> parsed = new ArrayList<>();
+    CertificateException omitted = null;
     for (Bytes certificate : certificates) {
       try {
         List<X509Certificate> found = parse(certificate);
@@ -146,8 +152,15 @@ public final class TlsFileReader {
         }
         parsed.addAll(found);
       } catch (CertificateException e) {
-        throw new IllegalArgumentException("not a TLS certificate: " + certificate, e);
+        if (!hasUnknownCurve(e)) {
+          throw new IllegalArgumentException("not a TLS certificate: " + certificate, e);
+        }
+        omitted = e;
       }
+    }
+    if (parsed.isEmpty() && omitted != null) {
+      throw new IllegalArgumentException(
+          "no TLS CA is supported: " + omitted.getMessage(), omitted);
     }
     return parsed;
   }

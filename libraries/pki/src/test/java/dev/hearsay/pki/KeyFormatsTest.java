@@ -31,7 +31,7 @@ class KeyFormatsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ML_DSA")
   void keysAreReadInTheFormatsOfOpenssl(KeyType type) throws IOException {
     Issued pkcs8 = authority.issue(type, "node");
     PrivateKey key = read(pkcs8);

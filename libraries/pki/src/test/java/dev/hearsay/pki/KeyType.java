@@ -15,7 +15,9 @@ public enum KeyType {
   P384("EC", "SHA384withECDSA"),
   P521("EC", "SHA512withECDSA"),
   RSA("RSA", "SHA256withRSA"),
-  ED25519("EdDSA", "Ed25519");
+  ED25519("EdDSA", "Ed25519"),
+  /** Only a CA can have such a key. */
+  ML_DSA("ML-DSA", "ML-DSA-87");
 
   private final String algorithm;
   private final String signature;
@@ -32,6 +34,7 @@ public enum KeyType {
       case P521 -> new ECGenParameterSpec("secp521r1");
       case RSA -> new RSAKeyGenParameterSpec(2048, RSAKeyGenParameterSpec.F4);
       case ED25519 -> NamedParameterSpec.ED25519;
+      case ML_DSA -> NamedParameterSpec.ML_DSA_87;
     };
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.pki.TestAuthority.Issued;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,23 @@ class TlsFileReaderTest {
         .hasMessageContaining(missing.toString())
         .hasMessageContaining("does not exist")
         .hasMessageContaining("correct the path");
+  }
+
+  @Test
+  void caOnAnUnknownCurveDoesNotHideTheOtherCas() throws IOException {
+    Bytes known = Bytes.wrap(Files.readAllBytes(authority.root()));
+    String der = PemBlock.first(known).orElseThrow().content().toHex();
+    // Replaces the identifier of P-256 with the identifier of SM2's curve.
+    Bytes unknown =
+        PemBlock.encode(
+            PemBlock.CERTIFICATE,
+            Bytes.hex(der.replace("2a8648ce3d030107", "2a811ccf5501822d")).toArray());
+
+    assertThat(TlsFileReader.authorities(List.of(unknown, known)))
+        .isEqualTo(TlsFileReader.authorities(List.of(known)));
+    assertThatThrownBy(() -> TlsFileReader.authorities(List.of(unknown)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("no TLS CA is supported", "1.2.156.10197.1.301");
   }
 
   @Test

@@ -98,7 +98,9 @@ final class ConfigReplay {
       throw rejection(existing, "cannot be changed because it has no valid modification policy");
     }
     if (!decisions.computeIfAbsent(path, this::isFulfilled)) {
-      throw rejection(existing, "may only be changed with signatures that satisfy policy " + path);
+      String cause = signers.unverifiable().map(reason -> " (" + reason + ")").orElse("");
+      throw rejection(
+          existing, "may only be changed with signatures that satisfy policy " + path + cause);
     }
   }
 

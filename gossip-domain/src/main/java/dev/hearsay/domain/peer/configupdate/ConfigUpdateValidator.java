@@ -61,6 +61,11 @@ public final class ConfigUpdateValidator {
     if (orderer.isEmpty()) {
       return new Refused("the crypto adapter cannot identify its signers");
     }
+    // Peers that can verify the signature may apply the update, so it must not be ignored.
+    Optional<String> unverifiable = orderer.get().unverifiable();
+    if (unverifiable.isPresent()) {
+      return new Refused("the signer of its transaction cannot be verified: " + unverifiable.get());
+    }
     if (!to.channel().equals(before.channel()) || orderer.get().count() == 0) {
       return new Ignored("no valid member of the channel has signed its transaction");
     }

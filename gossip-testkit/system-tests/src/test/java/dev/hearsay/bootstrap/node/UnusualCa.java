@@ -34,7 +34,6 @@ import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -49,8 +48,8 @@ import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V2TBSCertListGenerator;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.operator.DefaultSignatureAlgorithmIdentifierFinder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +91,10 @@ public final class UnusualCa {
     return new UnusualCa("unusual root", KeyType.RSA.newPair(), null, List.of());
   }
 
+  public static UnusualCa mlDsaRoot() {
+    return new UnusualCa("unusual root", KeyType.ML_DSA.newPair(), null, List.of());
+  }
+
   public UnusualCa intermediate(Extension... extensions) {
     return new UnusualCa("unusual intermediate", KeyType.P256.newPair(), this, List.of(extensions));
   }
@@ -120,6 +123,14 @@ public final class UnusualCa {
     return keys.getPublic().getAlgorithm().equals("RSA");
   }
 
+  private boolean isMlDsa() {
+    return keys.getPublic().getAlgorithm().equals("ML-DSA");
+  }
+
+  private String signatureName(String hash) {
+    return isMlDsa() ? "ML-DSA-87" : hash + (isRsa() ? "withRSA" : "withECDSA");
+  }
+
   private Bytes issue(
       X500Name subject, BigInteger serial, KeyPair owner, List<Extension> extensions) {
     var builder = new X509v3CertificateBuilder(name, serial, START, END, subject, publicKey(owner));
@@ -127,7 +138,7 @@ public final class UnusualCa {
       for (Extension extension : extensions) {
         builder.addExtension(extension);
       }
-      var signer = new JcaContentSignerBuilder(isRsa() ? "SHA256withRSA" : "SHA256withECDSA");
+      var signer = new JcaContentSignerBuilder(signatureName("SHA256"));
       return PemBlock.encode(
           PemBlock.CERTIFICATE, builder.build(signer.build(keys.getPrivate())).getEncoded());
     } catch (IOException | OperatorCreationException e) {
@@ -144,7 +155,7 @@ public final class UnusualCa {
     return member(org, new GeneralName(GeneralName.dNSName, "client.example"));
   }
 
-  SigningIdentity member(OrgId org, GeneralName alternativeName) {
+  public SigningIdentity member(OrgId org, GeneralName alternativeName) {
     KeyPair own = KeyType.P256.newPair();
     GeneralNames host = new GeneralNames(alternativeName);
     Bytes pem =
@@ -168,6 +179,11 @@ public final class UnusualCa {
   /** Starts a correct CRL that revokes a certificate of this CA. */
   Crl crl(BigInteger serial) {
     return new Crl(serial);
+  }
+
+  /** Adds a CRL that revokes this CA's member. */
+  public UnusualCa revokingItsMember() {
+    return with(crl(MEMBER_SERIAL));
   }
 
   /** Adds a file with these CRLs to the organization's configuration. */
@@ -224,9 +240,9 @@ public final class UnusualCa {
   final class Crl {
     private final BigInteger serial;
     private ASN1ObjectIdentifier algorithm =
-        isRsa()
-            ? PKCSObjectIdentifiers.sha256WithRSAEncryption
-            : X9ObjectIdentifiers.ecdsa_with_SHA256;
+        new DefaultSignatureAlgorithmIdentifierFinder()
+            .find(signatureName("SHA256"))
+            .getAlgorithm();
     private String hash = "SHA256";
     private @Nullable AuthorityKeyIdentifier authority = new AuthorityKeyIdentifier(keyId());
     private KeyPair signer = keys;
@@ -289,7 +305,7 @@ public final class UnusualCa {
       }
       try {
         byte[] signed = content.generateTBSCertList().getEncoded();
-        Signature signature = Signature.getInstance(hash + (isRsa() ? "withRSA" : "withECDSA"));
+        Signature signature = Signature.getInstance(signatureName(hash));
         signature.initSign(signer.getPrivate());
         signature.update(signed);
         byte[] bits = Der.bitString(signatureChange.apply(signature.sign()));
