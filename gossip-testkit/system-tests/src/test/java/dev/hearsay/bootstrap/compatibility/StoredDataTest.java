@@ -87,7 +87,7 @@ class StoredDataTest {
    * the genesis block, and the node's certificate. The first release wrote no {@code owner} file.
    */
   @ParameterizedTest
-  @CsvSource({"7b65a96d, 21", "1e2f3896, 1", "ab95ce5e, 1"})
+  @CsvSource({"7b65a96d, 21", "1e2f3896, 1", "ab95ce5e, 1", "9c17d7ca, 1"})
   void blocksAndPrivateDataAreReadWithoutAWarning(String release, long firstApproval)
       throws IOException {
     unpack("data-" + release + ".zip", data);
