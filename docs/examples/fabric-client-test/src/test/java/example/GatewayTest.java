@@ -20,12 +20,12 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 
 @Testcontainers
 class GatewayTest {
-  static FabricPeerContainer peer = new FabricPeerContainer("hyperledger/fabric-peer:3.1.5");
+  static FabricPeerContainer peer = new FabricPeerContainer("hyperledger/fabric-peer:3.1.6");
 
   @Container
   static HearsayNetwork network =
       new HearsayNetwork()
-          .withOrderer(new FabricOrdererContainer("hyperledger/fabric-orderer:3.1.5"))
+          .withOrderer(new FabricOrdererContainer("hyperledger/fabric-orderer:3.1.6"))
           .withPeer("Org1MSP", peer);
 
   @Test

@@ -39,7 +39,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
   /**
    * Creates an orderer without starting it.
    *
-   * @param image the image name, such as {@code hyperledger/fabric-orderer:3.1.5}
+   * @param image the image name, such as {@code hyperledger/fabric-orderer:3.1.6}
    */
   public FabricOrdererContainer(String image) {
     this(DockerImageName.parse(image));

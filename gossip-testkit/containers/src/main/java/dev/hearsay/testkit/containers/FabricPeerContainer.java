@@ -35,7 +35,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   /**
    * Creates a peer without starting it.
    *
-   * @param image the image name, such as {@code hyperledger/fabric-peer:3.1.5}
+   * @param image the image name, such as {@code hyperledger/fabric-peer:3.1.6}
    */
   public FabricPeerContainer(String image) {
     this(DockerImageName.parse(image));

@@ -45,9 +45,9 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 /** A network with containers of Hyperledger Fabric, as the manual shows it. */
 @WithEngine(
     images = {
-      "hyperledger/fabric-orderer:3.1.5",
-      "hyperledger/fabric-peer:3.1.5",
-      "hyperledger/fabric-peer:2.5.16"
+      "hyperledger/fabric-orderer:3.1.6",
+      "hyperledger/fabric-peer:3.1.6",
+      "hyperledger/fabric-peer:2.5.17"
     })
 @Timeout(900)
 @Testcontainers
@@ -55,14 +55,14 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 final class FabricContainersIT {
   private static final Duration AMPLE = Duration.ofMinutes(2);
 
-  static FabricPeerContainer peer = new FabricPeerContainer("hyperledger/fabric-peer:3.1.5");
+  static FabricPeerContainer peer = new FabricPeerContainer("hyperledger/fabric-peer:3.1.6");
 
   @Container
   static HearsayNetwork network =
       new HearsayNetwork()
-          .withOrderer(new FabricOrdererContainer("hyperledger/fabric-orderer:3.1.5"))
+          .withOrderer(new FabricOrdererContainer("hyperledger/fabric-orderer:3.1.6"))
           .withPeer("Org1MSP", peer)
-          .withPeer("Org2MSP", new FabricPeerContainer("hyperledger/fabric-peer:2.5.16"))
+          .withPeer("Org2MSP", new FabricPeerContainer("hyperledger/fabric-peer:2.5.17"))
           .withOrganization("Org1MSP", 1)
           .withOrganization("Org2MSP", 1);
 
