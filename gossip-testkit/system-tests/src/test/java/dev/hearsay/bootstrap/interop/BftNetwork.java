@@ -11,7 +11,6 @@ import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -206,22 +205,15 @@ final class BftNetwork implements NetworkPerClass.TestNetwork {
   /** Skips tests with a warning if Fabric's programs are too old for BFT. */
   static final class Needed implements ExecutionCondition {
     private static final Logger LOG = LoggerFactory.getLogger(BftNetwork.class);
-    private static final Pattern OLD = Pattern.compile("Version: (v[12]\\.\\S+)");
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-      Optional<String> old = FabricPrograms.find().flatMap(Needed::oldVersion);
-      if (old.isEmpty()) {
+      if (FabricPrograms.find().filter(programs -> programs.areOlderThan("3.0.0")).isEmpty()) {
         return ConditionEvaluationResult.enabled("no programs older than Fabric v3");
       }
-      String reason = "Fabric " + old.get() + " has no BFT ordering, which is new in v3";
+      String reason = "this Fabric release has no BFT ordering, which is new in v3";
       LOG.warn("skipped {}: {}", context.getDisplayName(), reason);
       return ConditionEvaluationResult.disabled(reason);
-    }
-
-    private static Optional<String> oldVersion(FabricPrograms programs) {
-      String output = ChildProcess.of(programs.program("orderer"), "version").run().text();
-      return OLD.matcher(output).results().map(match -> match.group(1)).findFirst();
     }
   }
 }

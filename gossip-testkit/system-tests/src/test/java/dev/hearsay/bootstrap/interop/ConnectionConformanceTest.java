@@ -8,8 +8,13 @@ import static org.awaitility.Awaitility.await;
 import dev.hearsay.bootstrap.it.HighS;
 import dev.hearsay.bootstrap.it.SigningPeer;
 import dev.hearsay.domain.handshake.HandshakeMessages;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.ConnEstablish;
+import dev.hearsay.domain.message.Content.DataDigest;
+import dev.hearsay.domain.message.Content.GossipHello;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.wire.gossip.Empty;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -81,13 +86,25 @@ class ConnectionConformanceTest {
 
   @FabricTest
   @Order(17)
-  void secondStreamEndsBothStreams(FabricNetwork network) {
+  void secondStreamEndsTheFirstOrBothStreams(FabricNetwork network) {
     SigningPeer peer1 = network.newPeer(1);
-    try (ManualStream first = ManualStream.connect(peer1, network.peer(1, 0));
-        ManualStream second = ManualStream.connect(peer1, network.peer(1, 0))) {
-      first.awaitEnd();
-      second.awaitEnd();
+    try (ManualStream first = ManualStream.connect(peer1, network.peer(1, 0))) {
+      // The peer sends its handshake before it registers the stream.
+      assertIsServed(first);
+      try (ManualStream second = ManualStream.connect(peer1, network.peer(1, 0))) {
+        first.awaitEnd();
+        if (FabricPrograms.find().orElseThrow().areOlderThan("3.1.6")) {
+          second.awaitEnd();
+        } else {
+          assertIsServed(second);
+        }
+      }
     }
+  }
+
+  private static void assertIsServed(ManualStream stream) {
+    stream.send(GossipMessage.of(new GossipHello(42, Bytes.EMPTY, PullType.IDENTITY)));
+    assertThat(stream.await(DataDigest.class).nonce()).isEqualTo(42);
   }
 
   @FabricTest

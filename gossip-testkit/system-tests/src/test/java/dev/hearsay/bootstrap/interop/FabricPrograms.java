@@ -5,11 +5,13 @@ package dev.hearsay.bootstrap.interop;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -24,6 +26,7 @@ record FabricPrograms(Path folder) {
   static final String VARIABLE = "FABRIC_BIN";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Pattern VERSION = Pattern.compile("(?m)^ *Version: v?(\\d\\S*)");
 
   /** The programs in the folder that the variable names; empty if it is not set. */
   static Optional<FabricPrograms> find() {
@@ -41,6 +44,15 @@ record FabricPrograms(Path folder) {
               .formatted(VARIABLE, folder, name));
     }
     return file.toString();
+  }
+
+  /** Returns whether the programs precede a release. A build without a version is the newest. */
+  boolean areOlderThan(String release) {
+    String output = ChildProcess.of(program("orderer"), "version").run().text();
+    return VERSION
+        .matcher(output)
+        .results()
+        .anyMatch(match -> Version.parse(match.group(1)).compareTo(Version.parse(release)) < 0);
   }
 
   /** Returns a server that has not been started, and that is stopped if the tests are killed. */
