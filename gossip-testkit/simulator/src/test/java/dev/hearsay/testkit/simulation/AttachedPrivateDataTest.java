@@ -59,9 +59,8 @@ class AttachedPrivateDataTest extends SimulatedChannelFixture {
     mallory.send(message(block, Bytes.hex("ff")));
 
     await(() -> nodes.stream().allMatch(node -> blocksAt(node).contains(1L)));
-    assertThat(pushed)
-        
-        .allMatch(message(block)::equals);
+    assertThat(pushed).allMatch(message(block)::equals);
+
     for (SimulatedNode node : nodes) {
       assertThat(pullFrom(node)).containsExactly(message(block));
     }

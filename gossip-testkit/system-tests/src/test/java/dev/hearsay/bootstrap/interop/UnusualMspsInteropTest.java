@@ -7,6 +7,7 @@ import static dev.hearsay.bootstrap.interop.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.bootstrap.node.UnusualCa;
 import dev.hearsay.bootstrap.node.UnusualMsp;
@@ -20,6 +21,10 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
+import dev.hearsay.wire.common.ConfigGroup;
+import dev.hearsay.wire.common.ConfigPolicy;
+import dev.hearsay.wire.common.ImplicitMetaPolicy;
+import dev.hearsay.wire.common.Policy;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.msp.MSPConfig;
 import java.io.IOException;
@@ -27,8 +32,11 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 
@@ -58,24 +66,27 @@ class UnusualMspsInteropTest {
           UnusualCa.root().intermediate(UnusualMsp.inhibitAnyPolicy()).addAsTlsCaTo(org2));
       node.awaitHeight(network.height());
 
-      for (UnusualMsp shape : UnusualMsp.values()) {
-        UnusualCa ca = shape.newCa();
-        SigningIdentity member = ca.member(ORG2);
-        update(network, 2, ca.addTo(org2));
+      update(network, 2, UnusualCa.mlDsaRoot().intermediate().addAsTlsCaTo(org2));
+      node.awaitHeight(network.height());
+      change(network, 2, UnusualMspsInteropTest::withUnknownImplicitRule);
+      node.awaitHeight(network.height());
+
+      for (Trial trial : trials()) {
+        update(network, 2, trial.ca().addTo(org2));
         node.awaitHeight(network.height());
         assertThat(mspOf(node.config(), "Org2MSP"))
-            .as("%s is in effect", shape)
-            .isEqualTo(ca.addTo(org2));
+            .as("%s is in effect", trial.name())
+            .isEqualTo(trial.ca().addTo(org2));
         crypto.channels().accept(node.config());
 
         assertThat(
-                crypto.service().validate(member.identity().identity())
+                crypto.service().validate(trial.member().identity().identity())
                     instanceof IdentityVerdict.Valid)
-            .as("Hearsay accepts the member with %s", shape)
-            .isEqualTo(shape.isMemberValid());
-        assertThat(transact(network, member))
-            .as("Fabric's verdict with %s", shape)
-            .isEqualTo(shape.isMemberValid() ? Status.SUCCESS : Status.FORBIDDEN);
+            .as("Hearsay accepts the member with %s", trial.name())
+            .isEqualTo(trial.isMemberValid());
+        assertThat(transact(network, trial.member()))
+            .as("Fabric's verdict with %s", trial.name())
+            .isEqualTo(trial.isMemberValid() ? Status.SUCCESS : Status.FORBIDDEN);
       }
 
       update(
@@ -92,13 +103,53 @@ class UnusualMspsInteropTest {
     }
   }
 
+  /** A CA, and the verdict on one of its members. */
+  private record Trial(String name, UnusualCa ca, SigningIdentity member, boolean isMemberValid) {
+    Trial(String name, UnusualCa ca, boolean isMemberValid) {
+      this(name, ca, ca.member(ORG2), isMemberValid);
+    }
+  }
+
+  private static List<Trial> trials() {
+    List<Trial> trials = new ArrayList<>();
+    FabricPrograms fabric = FabricPrograms.find().orElseThrow();
+    if (!fabric.areOlderThan("3.1.6")) {
+      trials.add(new Trial("an ML-DSA root", UnusualCa.mlDsaRoot(), true));
+      trials.add(
+          new Trial("a CA below an ML-DSA root", UnusualCa.mlDsaRoot().intermediate(), true));
+      trials.add(new Trial("an ML-DSA CRL", UnusualCa.mlDsaRoot().revokingItsMember(), false));
+    }
+    UnusualCa root = UnusualCa.root();
+    var mapped = new GeneralName(GeneralName.iPAddress, "::ffff:127.0.0.1");
+    trials.add(new Trial("an IPv4-mapped address", root, root.member(ORG2, mapped), false));
+    for (UnusualMsp shape : UnusualMsp.values()) {
+      trials.add(new Trial(shape.name(), shape.newCa(), shape.isMemberValid()));
+    }
+    return trials;
+  }
+
+  private static ConfigGroup.Builder withUnknownImplicitRule(ConfigGroup.Builder organization) {
+    ByteString rule =
+        ImplicitMetaPolicy.newBuilder()
+            .setSubPolicy("Readers")
+            .setRuleValue(9)
+            .build()
+            .toByteString();
+    Policy policy =
+        Policy.newBuilder().setType(Policy.PolicyType.IMPLICIT_META_VALUE).setValue(rule).build();
+    return organization.putPolicies(
+        "Unknown", ConfigPolicy.newBuilder().setModPolicy("Admins").setPolicy(policy).build());
+  }
+
   /** Replaces an organization's MSP, and waits for the block with the update. */
   private void update(FabricNetwork network, int org, Bytes msp)
       throws InvalidProtocolBufferException {
-    var change =
-        in(
-            "Application",
-            in("Org" + org + "MSP", withValue("MSP", MSPConfig.parseFrom(msp.toArray()))));
+    change(network, org, withValue("MSP", MSPConfig.parseFrom(msp.toArray())));
+  }
+
+  private void change(FabricNetwork network, int org, UnaryOperator<ConfigGroup.Builder> ofGroup)
+      throws InvalidProtocolBufferException {
+    var change = in("Application", in("Org" + org + "MSP", ofGroup));
     assertThat(network.send(ConfigUpdateRequest.of(current, change, network.organization(org))))
         .isEqualTo(Status.SUCCESS);
     network.countBlock();
