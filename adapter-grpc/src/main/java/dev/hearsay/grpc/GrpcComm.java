@@ -29,8 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,12 +57,7 @@ public final class GrpcComm implements Comm, TlsTrust {
   private final Map<Long, ManagedChannel> pings = new ConcurrentSkipListMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
 
-  /**
-   * Held while the server is being started, so that a concurrent close does not miss the new
-   * server.
-   */
-  private final Lock binding = new ReentrantLock();
-
+  /** Started and stopped under this object's monitor, so that a close never misses a new server. */
   private volatile @Nullable GrpcServer server;
 
   /** The application's server may have any local address. {@link #bind} sets the exact address. */
@@ -150,12 +143,11 @@ public final class GrpcComm implements Comm, TlsTrust {
    * @throws IllegalStateException if the node has no server of its own, or if this transport is
    *     closed
    */
-  public int bind() {
+  public synchronized int bind() {
     if (!(settings.listen() instanceof Listen.OwnServer own)) {
       throw new IllegalStateException(
           "this node has no server of its own: get the port from the application's server");
     }
-    binding.lock();
     try {
       if (listener.isClosed()) {
         throw new IllegalStateException("this transport was closed: create a new one");
@@ -173,7 +165,6 @@ public final class GrpcComm implements Comm, TlsTrust {
       return bound.port();
     } finally {
       GrpcTransports.releaseThread();
-      binding.unlock();
     }
   }
 
@@ -404,15 +395,10 @@ public final class GrpcComm implements Comm, TlsTrust {
     }
   }
 
-  private void stopServer() {
-    binding.lock();
-    try {
-      GrpcServer own = server;
-      if (own != null) {
-        own.stop();
-      }
-    } finally {
-      binding.unlock();
+  private synchronized void stopServer() {
+    GrpcServer own = server;
+    if (own != null) {
+      own.stop();
     }
   }
 }

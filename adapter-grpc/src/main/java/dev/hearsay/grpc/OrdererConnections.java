@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +70,6 @@ final class OrdererConnections {
   /** The connections that accept additional streams. */
   private final List<Connection> shared = new CopyOnWriteArrayList<>();
 
-  /** Guards the state of all connections. Event loops take it, so it is held only briefly. */
-  private final ReentrantLock lock = new ReentrantLock();
-
-  /** Held while a shared connection is chosen or created, so that a burst creates only one. */
-  private final ReentrantLock choosing = new ReentrantLock();
-
   /** All connections that have not been closed, with the oldest first. */
   private final Queue<Connection> open = new ConcurrentLinkedQueue<>();
 
@@ -118,23 +111,19 @@ final class OrdererConnections {
     return acquireShared(target, orderer);
   }
 
-  private Connection acquireShared(Target target, Orderer orderer) {
-    choosing.lock();
-    try {
-      for (Connection connection : shared) {
-        if (connection.target.equals(target) && connection.join()) {
-          return connection;
-        }
+  /** Synchronized, so that a burst of streams creates only one connection. */
+  private synchronized Connection acquireShared(Target target, Orderer orderer) {
+    for (Connection connection : shared) {
+      if (connection.target.equals(target) && connection.join()) {
+        return connection;
       }
-      Connection connection = connect(target, orderer, true);
-      shared.add(connection);
-      if (isClosed) {
-        connection.retire();
-      }
-      return connection;
-    } finally {
-      choosing.unlock();
     }
+    Connection connection = connect(target, orderer, true);
+    shared.add(connection);
+    if (isClosed) {
+      connection.retire();
+    }
+    return connection;
   }
 
   private Connection connect(Target target, Orderer orderer, boolean isShared) {
@@ -177,7 +166,11 @@ final class OrdererConnections {
     shared.forEach(Connection::retire);
   }
 
-  /** One connection, which is created for its first stream. */
+  /**
+   * One connection, which is created for its first stream. Its monitor guards the stream count, the
+   * idle timer, and its removal from {@link #shared}. Event loops take the monitor, so it is held
+   * only briefly.
+   */
   final class Connection implements SilentConnections.Connection {
 
     private final Target target;
@@ -261,13 +254,8 @@ final class OrdererConnections {
       heardNanos = System.nanoTime();
     }
 
-    private boolean hasStreams() {
-      lock.lock();
-      try {
-        return streams > 0;
-      } finally {
-        lock.unlock();
-      }
+    private synchronized boolean hasStreams() {
+      return streams > 0;
     }
 
     private boolean isAwaited() {
@@ -369,16 +357,13 @@ final class OrdererConnections {
       if (hasFailed()) {
         retire();
       }
-      lock.lock();
-      try {
+      synchronized (this) {
         if (!shared.contains(this) || streams == MAX_STREAMS) {
           return false;
         }
         streams++;
         cancelIdleTimeout();
         return true;
-      } finally {
-        lock.unlock();
       }
     }
 
@@ -429,15 +414,12 @@ final class OrdererConnections {
 
     /** Changes the state, and then closes the connection if nothing can use it anymore. */
     private void update(Runnable change) {
-      lock.lock();
-      try {
+      synchronized (this) {
         change.run();
         if (streams > 0 || shared.contains(this)) {
           return;
         }
         cancelIdleTimeout();
-      } finally {
-        lock.unlock();
       }
       open.remove(this);
       channel.shutdownNow();
