@@ -48,8 +48,9 @@ final class OrdererConnections {
   static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
   /**
-   * Orderers accept any number of streams, but proxies make additional streams wait. RFC 9113
-   * recommends that they accept at least 100, and one of those is left for a probe.
+   * Streams above a server's limit for one connection have to wait. A Fabric v3.1.6 orderer allows
+   * 2,500 by default, but a proxy may allow only the 100 that RFC 9113 recommends as the minimum.
+   * One of those is left for a probe.
    */
   static final int MAX_STREAMS = 99;
 
