@@ -41,10 +41,14 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
   /**
    * Finds out whether Deliver calls reach the orderer. A proxy may answer a probe itself, but only
    * the orderer ends a Deliver call without requests successfully. It logs a line when it does.
+   *
+   * <p>An orderer at its limit on unauthenticated streams first sends a status message. gRPC
+   * reports the end of the call only after that message has been read.
    */
   static void prove(ManagedChannel channel, Consumer<Boolean> result) {
     ClientCall<byte[], byte[]> call = channel.newCall(DeliverStream.DELIVER, CallOptions.DEFAULT);
     call.start(new OrdererProbe(status -> result.accept(status.isOk())), new Metadata());
+    call.request(1);
     call.halfClose();
   }
 

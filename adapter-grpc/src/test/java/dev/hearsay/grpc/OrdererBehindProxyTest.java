@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hyperledger.fabric.protos.common.Status.SERVICE_UNAVAILABLE;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.event.DeliveryEnd;
@@ -32,6 +33,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.hyperledger.fabric.protos.orderer.DeliverResponse;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -117,6 +119,20 @@ class OrdererBehindProxyTest {
     ServerCall<byte[], byte[]> emptyCall = nextCall();
     assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.CONNECTED_BUT_SILENT);
 
+    emptyCall.close(Status.OK, new Metadata());
+
+    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.ANSWERED);
+  }
+
+  @Test
+  void ordererThatHasNoStreamLeftForTheEmptyCallHasStillAnswered()
+      throws IOException, InterruptedException {
+    deliver(options -> options, Status.UNIMPLEMENTED);
+    ServerCall<byte[], byte[]> emptyCall = nextCall();
+
+    emptyCall.sendHeaders(new Metadata());
+    emptyCall.sendMessage(
+        DeliverResponse.newBuilder().setStatus(SERVICE_UNAVAILABLE).build().toByteArray());
     emptyCall.close(Status.OK, new Metadata());
 
     assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(ProbeResult.ANSWERED);
