@@ -43,9 +43,7 @@ final class OrdererStatus {
                   ? ", or does not yet have all blocks below "
                       + Long.toUnsignedString(range.first())
                   : "");
-      case SERVICE_UNAVAILABLE ->
-          "SERVICE_UNAVAILABLE: the ordering service has no leader, or this orderer cannot read its"
-              + " blocks";
+      case SERVICE_UNAVAILABLE -> DeliveryEnd.SERVICE_UNAVAILABLE.describe();
       default -> "status " + code + ": see the orderer's log";
     };
   }

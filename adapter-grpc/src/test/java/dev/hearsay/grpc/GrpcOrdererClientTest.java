@@ -188,6 +188,15 @@ class GrpcOrdererClientTest {
   }
 
   @Test
+  void unavailableOrdererMayBeAtItsLimitOnStreams() {
+    TestOrderer orderer = orderers.start();
+    orderer.refuse(DeliveryEnd.SERVICE_UNAVAILABLE);
+
+    assertThat(endOf(orderers.client(), orderer.orderer()).detail())
+        .contains("limit on streams", "General.Limits.Concurrency", "no Raft leader");
+  }
+
+  @Test
   void everyConnectionIsClosedWithItsDelivery() throws InterruptedException, TimeoutException {
     TestOrderer orderer = orderers.start();
     orderer.order(1);

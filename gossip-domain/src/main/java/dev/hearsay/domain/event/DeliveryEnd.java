@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.event;
 
+import dev.hearsay.domain.InternalApi;
+
 /**
  * The reason why an orderer stopped sending blocks (orderer delivery §11). An {@code OrdererClient}
  * can report any of these reasons except {@link #INVALID_BLOCK} and {@link #LAGGING}. In those two
@@ -25,12 +27,24 @@ public enum DeliveryEnd {
   FORBIDDEN,
   /** The orderer does not have the channel, or does not have the requested block yet. */
   NOT_FOUND,
-  /** The ordering service has no leader, or this orderer cannot read its blocks. */
+  /** The orderer is at a limit on streams, has no Raft leader, or cannot read its blocks. */
   SERVICE_UNAVAILABLE,
   /** The orderer responded with some other status. */
   OTHER_STATUS,
   /** The orderer sent a block that is invalid or does not extend the ledger. */
   INVALID_BLOCK,
   /** The orderer sent nothing, even though other orderers or peers have more blocks. */
-  LAGGING
+  LAGGING;
+
+  /**
+   * Returns the name and, for {@link #SERVICE_UNAVAILABLE}, its possible causes, which the orderer
+   * does not reveal. Any client may read the result.
+   */
+  @InternalApi
+  public String describe() {
+    return this == SERVICE_UNAVAILABLE
+        ? "SERVICE_UNAVAILABLE: the orderer has reached a limit on streams"
+            + " (General.Limits.Concurrency), has no Raft leader, or cannot read its blocks"
+        : name();
+  }
 }

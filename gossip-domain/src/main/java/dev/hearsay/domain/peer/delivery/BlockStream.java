@@ -374,7 +374,7 @@ public final class BlockStream {
   private void failed(Source failed, DeliveryEnd cause, String detail, Now now) {
     ends.merge(cause, 1L, Long::sum);
     problem = "%s: %s".formatted(failed.orderer.endpoint(), detail);
-    problemKind = "%s: %s".formatted(failed.orderer.endpoint(), cause);
+    problemKind = "%s: %s".formatted(failed.orderer.endpoint(), cause.describe());
     boolean isNew = selector.failed(failed.orderer, cause, now);
     owner.ended(failed.orderer, cause, detail, isNew);
   }

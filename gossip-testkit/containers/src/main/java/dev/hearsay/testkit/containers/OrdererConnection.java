@@ -45,7 +45,7 @@ final class OrdererConnection implements AutoCloseable {
   /**
    * Sends a transaction and waits for the response.
    *
-   * @throws IOException if no response arrives
+   * @throws IOException if no response arrives, or if the orderer is at its limit on streams
    */
   BroadcastResponse send(Bytes transaction) throws IOException {
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -55,7 +55,7 @@ final class OrdererConnection implements AutoCloseable {
           ClientCalls.blockingUnaryCall(channel, BROADCAST, options, transaction.toArray());
       return BoundedParser.parseAlone(BroadcastResponse.getDefaultInstance(), Bytes.wrap(response));
     } catch (StatusRuntimeException e) {
-      throw new IOException("the orderer does not respond: " + e, e);
+      throw new IOException("the call to the orderer has failed: " + e, e);
     }
   }
 

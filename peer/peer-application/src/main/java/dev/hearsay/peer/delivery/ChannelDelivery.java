@@ -386,7 +386,7 @@ public final class ChannelDelivery {
     @Override
     public void gaveUp() {
       LOG.warn(
-          "channel '{}': no orderer is reachable, so another peer may take over as leader",
+          "channel '{}': no orderer serves this node, so another peer may take over as leader",
           gossip.channel());
       scope.close();
     }

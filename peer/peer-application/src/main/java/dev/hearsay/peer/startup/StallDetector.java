@@ -265,8 +265,8 @@ public final class StallDetector implements InlineListener {
       if (channel.hasGivenUp(now)) {
         return stall(
             Cause.NO_ORDERER,
-            "the node has stepped down as the leader because no orderer was reachable, and no peer"
-                + " has taken over");
+            "the node has stepped down as the leader because no orderer served it, and no peer has"
+                + " taken over");
       }
       return delivery.isEmpty()
           ? stall(Cause.NO_ORDERER, "no leader has been elected")

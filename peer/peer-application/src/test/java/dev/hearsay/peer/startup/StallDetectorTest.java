@@ -149,6 +149,21 @@ class StallDetectorTest extends ChannelFixture {
   }
 
   @Test
+  void readinessNamesTheLimitOnStreamsIfTheOrdererIsUnavailable() {
+    leadership = Leadership.STATIC;
+    orderer.isFull = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(GRACE + 1, channel);
+    ReadinessMonitor readiness = new ReadinessMonitor(Duration.ZERO, /* mayStartFirst= */ true);
+
+    readiness.observe(List.of(channel), detector.stalls(), gossip.view(), loop.now());
+
+    assertThat(readiness.problems())
+        .anyMatch(line -> line.matches(".*NO_ORDERER.*SERVICE_UNAVAILABLE.*limit on streams.*"))
+        .noneMatch(line -> line.contains("no route"));
+  }
+
+  @Test
   void fullDiskStallsTheChannelUntilThereIsSpace() {
     claim("peer", 1);
     ChannelLifecycle channel = join(CHAIN, 0);

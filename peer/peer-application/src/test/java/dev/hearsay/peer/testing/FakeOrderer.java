@@ -29,6 +29,9 @@ public final class FakeOrderer implements OrdererClient {
 
   public boolean lacksBlocks;
 
+  /** Whether the orderer refuses every request because of its limit on streams. */
+  public boolean isFull;
+
   private @Nullable OrdererListener listener;
   private long current;
 
@@ -92,6 +95,8 @@ public final class FakeOrderer implements OrdererClient {
     requests.add(((DeliverRequest.Range) request).first());
     if (isUnreachable) {
       end(DeliveryEnd.UNREACHABLE);
+    } else if (isFull) {
+      end(DeliveryEnd.SERVICE_UNAVAILABLE);
     } else if (lacksBlocks) {
       end(DeliveryEnd.NOT_FOUND);
     } else if (answer != null) {
