@@ -77,6 +77,8 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   private final Semaphore canceled = new Semaphore(0);
   private volatile boolean sendsWholeBlocks;
   private volatile AfterRange afterRange = AfterRange.ACCEPTS_REQUESTS;
+  private volatile int maxBlockStreams = Integer.MAX_VALUE;
+  private final AtomicInteger wholeBlocks = new AtomicInteger();
   private @Nullable Status refusal;
 
   /** What the orderer does after the last block of a range. */
@@ -182,6 +184,21 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   @Override
   public void close() {
     stop();
+  }
+
+  /** Limits the concurrent deliveries of whole blocks, but not of headers, as v3.1.6 does. */
+  public void limitBlockStreams(int streams) {
+    maxBlockStreams = streams;
+  }
+
+  /** Returns the number of deliveries of whole blocks that are running. */
+  public long blockStreams() {
+    return locked(() -> deliveries.stream().filter(delivery -> delivery.complete).count());
+  }
+
+  /** Returns how many blocks the orderer has sent with their data. */
+  public int sentWholeBlocks() {
+    return wholeBlocks.get();
   }
 
   void afterRange(AfterRange behavior) {
@@ -309,6 +326,9 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
         || !hash(session).map(claimed::equals).orElse(true)) {
       return Optional.of(Status.BAD_REQUEST);
     }
+    if (delivery.complete && blockStreams() >= maxBlockStreams) {
+      return Optional.of(Status.SERVICE_UNAVAILABLE);
+    }
     if (!header.getChannelId().equals(channel) || delivery.next > blocks.size()) {
       return Optional.of(Status.NOT_FOUND);
     }
@@ -351,6 +371,7 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
     void sendMissing() {
       for (; next < blocks.size(); next++) {
         Block block = blocks.get((int) next);
+        wholeBlocks.addAndGet(complete ? 1 : 0);
         responses.onNext(
             DeliverResponse.newBuilder()
                 .setBlock(complete ? block : block.toBuilder().clearData().build())

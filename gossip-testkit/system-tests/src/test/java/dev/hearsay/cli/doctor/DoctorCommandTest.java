@@ -3,7 +3,9 @@
 package dev.hearsay.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeFolder;
@@ -412,12 +414,56 @@ class DoctorCommandTest {
   @ParameterizedTest
   @CsvSource({
     "BAD_REQUEST, BAD_REQUEST: this machine's clock",
-    "FORBIDDEN, FORBIDDEN: this node may not read"
+    "FORBIDDEN, FORBIDDEN: this node may not read",
+    "SERVICE_UNAVAILABLE, SERVICE_UNAVAILABLE: the orderer has reached a limit on streams"
   })
   void findsOrderersThatRefuseTheNode(DeliveryEnd status, String evidence) {
     configuration().with("peer.gossip.orgLeader", "true");
     try (TestOrderer _ = SampleOrderer.answering(configuration(), status)) {
       network.examine(channel).assertFound(Problem.ORDERERS_REFUSE, evidence);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"peer.gossip.orgLeader", "peer.gossip.useLeaderElection"})
+  void findsOrderersThatSendHeadersButHaveNoBlockStreamLeft(String role) {
+    configuration().with(role, "true");
+    try (TestOrderer orderer = SampleOrderer.sending(configuration(), genesis(), ordered())) {
+      orderer.limitBlockStreams(0);
+
+      assertFound(channel, Problem.ORDERERS_REFUSE, "General.Limits.Concurrency.DeliverService");
+    }
+  }
+
+  @Test
+  void checksForAFreeBlockStreamWithoutDownloadingABlock() {
+    configuration().with("peer.gossip.orgLeader", "true");
+    try (TestOrderer orderer = SampleOrderer.sending(configuration(), genesis(), ordered())) {
+      orderer.limitBlockStreams(1);
+
+      network.examine(channel).assertHealthy();
+
+      assertThat(orderer.sentWholeBlocks()).isZero();
+      assertThat(orderer.blockStreams()).isZero();
+    }
+  }
+
+  @Test
+  void acceptsAnOrdererWhoseLastBlockStreamServesTheNode() {
+    String admin = "127.0.0.1:" + TestPorts.next();
+    configuration().with("peer.gossip.orgLeader", "true").with("hearsay.adminAddress", admin);
+    try (TestOrderer orderer = SampleOrderer.sending(configuration(), genesis())) {
+      orderer.limitBlockStreams(1);
+
+      network.whileFirstRuns(
+          channel,
+          event -> {},
+          () -> {
+            await().until(() -> orderer.blockStreams() == 1);
+            await()
+                .until(() -> Cli.run("channels", "--admin", admin).text().contains("receives its"));
+            network.examine(channel).assertHealthy();
+          });
     }
   }
 

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * are asked concurrently, until one of them sends a block that the node accepts. If the node is
  * running on this machine and never acts as leader, the checks also verify that the node receives
  * that block from another peer.
+ *
+ * <p>Headers suffice for these checks, but orderers limit header streams and block streams
+ * separately. If the node may need a block stream, the checks therefore ask for one too.
  */
 final class OrdererChecks {
   /** How long to wait for a response after connecting. */
@@ -59,6 +62,13 @@ final class OrdererChecks {
 
   /** Each client is used for a single delivery. */
   private static final long DELIVERY = 1;
+
+  /** An orderer refuses this block as soon as it has admitted the stream, and sends no data. */
+  private static final long NONEXISTENT_BLOCK = Long.MAX_VALUE;
+
+  private static final String NO_BLOCK_STREAM =
+      ": SERVICE_UNAVAILABLE: it sends headers but no blocks, so it has probably reached its limit"
+          + " on block streams (General.Limits.Concurrency.DeliverService)";
 
   private static final Duration POLLING = Duration.ofMillis(500);
 
@@ -85,8 +95,9 @@ final class OrdererChecks {
    *
    * @param hasFile whether the node is currently using the configuration from the channel's block
    *     file
+   * @param hasOrderer whether the node holds a block stream, which may be the orderer's last one
    */
-  private record Running(LedgerInfo ledger, boolean hasFile) {}
+  private record Running(LedgerInfo ledger, boolean hasFile, boolean hasOrderer) {}
 
   OrdererChecks(NodePreview node) {
     this.node = node;
@@ -111,7 +122,7 @@ final class OrdererChecks {
   private Optional<Finding> find(JoinBlock channel) throws InterruptedException {
     Optional<Running> running = running(channel);
     if (node.settings().delivery().leadership() != Leadership.NONE) {
-      return check(channel, running);
+      return check(channel, running, running.filter(Running::hasOrderer).isEmpty());
     }
     return running.isPresent() ? checkFollower(channel, running.get()) : Optional.empty();
   }
@@ -128,21 +139,25 @@ final class OrdererChecks {
     try (AdminClient client = new AdminClient(admin.get())) {
       String self = node.crypto().self().pkiId().value().toHex();
       return self.equals(client.get("/node").get("id"))
-          ? Optional.of(
-              new Running(
-                  client.ledger(channel.channel()),
-                  isInEffect(channel, new JsonObject(client.get("/channels")))))
+          ? Optional.of(stateOf(channel, client))
           : Optional.empty();
     } catch (AdminException notRunning) {
       return Optional.empty();
     }
   }
 
-  private static boolean isInEffect(JoinBlock channel, JsonObject state) {
-    return state.objects("channels").stream()
-        .filter(found -> found.text("name").equals(channel.channel().toString()))
-        .anyMatch(found ->
-            found.text("configuration").equals(Long.toString(channel.config().sequence())));
+  private static Running stateOf(JoinBlock channel, AdminClient client)
+      throws InterruptedException {
+    JsonObject state =
+        new JsonObject(client.get("/channels"))
+            .objects("channels").stream()
+                .filter(found -> found.text("name").equals(channel.channel().toString()))
+                .findFirst()
+                .orElse(new JsonObject(Map.of()));
+    return new Running(
+        client.ledger(channel.channel()),
+        state.text("configuration").equals(Long.toString(channel.config().sequence())),
+        !state.text("orderer").isEmpty());
   }
 
   /**
@@ -167,7 +182,7 @@ final class OrdererChecks {
       return Optional.empty();
     }
     Optional<Finding> rejected =
-        check(channel, Optional.of(running))
+        check(channel, Optional.of(running), /* needsStream= */ false)
             .filter(finding -> finding.problem() == Problem.BLOCKS_REJECTED);
     if (rejected.isPresent()) {
       return rejected;
@@ -214,8 +229,12 @@ final class OrdererChecks {
         .orderers();
   }
 
-  /** Checks that the node would receive and accept blocks if it were a leader. */
-  private Optional<Finding> check(JoinBlock channel, Optional<Running> running)
+  /**
+   * Checks that the node would receive and accept blocks if it were a leader.
+   *
+   * @param needsStream whether an orderer must also have a free block stream
+   */
+  private Optional<Finding> check(JoinBlock channel, Optional<Running> running, boolean needsStream)
       throws InterruptedException {
     if (orderersOf(channel).isEmpty()) {
       return Optional.of(
@@ -227,7 +246,7 @@ final class OrdererChecks {
     }
     LedgerInfo end = startingPoint(channel, running);
     List<Optional<Finding>> all =
-        askUntil(channel, orderer -> check(orderer, channel, end), Optional::isEmpty);
+        askUntil(channel, orderer -> check(orderer, channel, end, needsStream), Optional::isEmpty);
     List<Finding> problems = all.stream().flatMap(Optional::stream).toList();
     if (problems.size() < all.size()) {
       return Optional.empty();
@@ -252,7 +271,8 @@ final class OrdererChecks {
   }
 
   /** Returns the problem with an orderer, or empty if it sends blocks that the node accepts. */
-  private Optional<Finding> check(Orderer orderer, JoinBlock channel, LedgerInfo end)
+  private Optional<Finding> check(
+      Orderer orderer, JoinBlock channel, LedgerInfo end, boolean needsStream)
       throws InterruptedException {
     return switch (ask(orderer, channel, end.height())) {
       case Failure failure when !isReached(failure) ->
@@ -261,6 +281,8 @@ final class OrdererChecks {
       case Failure failure ->
           Optional.of(
               new Finding(problemFor(failure), orderer.endpoint() + ": " + failure.detail()));
+      case Block _ when needsStream && refusesBlockStream(orderer, channel) ->
+          Optional.of(new Finding(Problem.ORDERERS_REFUSE, orderer.endpoint() + NO_BLOCK_STREAM));
       case Block(Bytes header) ->
           rejection(channel, end, header)
               .map(reason ->
@@ -270,6 +292,13 @@ final class OrdererChecks {
                           .formatted(
                               orderer.endpoint(), Long.toUnsignedString(end.height()), reason)));
     };
+  }
+
+  private boolean refusesBlockStream(Orderer orderer, JoinBlock channel)
+      throws InterruptedException {
+    return ask(orderer, DeliverRequest.from(channel.channel(), NONEXISTENT_BLOCK, Content.BLOCKS))
+            instanceof Failure failure
+        && failure.cause() == DeliveryEnd.SERVICE_UNAVAILABLE;
   }
 
   private Problem problemFor(Failure failure) {
@@ -320,10 +349,15 @@ final class OrdererChecks {
    * @return a failure, or the requested block, which is empty if it does not exist yet
    */
   private Answer ask(Orderer orderer, JoinBlock channel, long number) throws InterruptedException {
+    return ask(orderer, DeliverRequest.from(channel.channel(), number - 1, Content.HEADERS));
+  }
+
+  /** Returns a failure, or the request's second block. */
+  private Answer ask(Orderer orderer, DeliverRequest request) throws InterruptedException {
     List<Answer> answers =
         ConcurrentChecks.askEveryAddress(
             orderer.endpoint(),
-            address -> askOnce(new Orderer(address, orderer.tlsRoots()), channel, number),
+            address -> askOnce(new Orderer(address, orderer.tlsRoots()), request),
             OrdererChecks::isReached);
     return isReached(answers.getLast()) ? answers.getLast() : answers.getFirst();
   }
@@ -332,13 +366,11 @@ final class OrdererChecks {
     return !(answer instanceof Failure failure && failure.cause() == DeliveryEnd.UNREACHABLE);
   }
 
-  private Answer askOnce(Orderer orderer, JoinBlock channel, long number)
-      throws InterruptedException {
+  private Answer askOnce(Orderer orderer, DeliverRequest request) throws InterruptedException {
     Answers answers = new Answers();
     try (OrdererClient client = node.adapters().newOrdererClient()) {
       client.start(answers);
-      client.deliver(
-          DELIVERY, orderer, DeliverRequest.from(channel.channel(), number - 1, Content.HEADERS));
+      client.deliver(DELIVERY, orderer, request);
       client.request(DELIVERY, 2);
       Duration timeout =
           node.settings().delivery().timeouts().connectTimeout().plus(RESPONSE_TIMEOUT);

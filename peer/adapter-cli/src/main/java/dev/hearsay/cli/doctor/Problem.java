@@ -73,13 +73,15 @@ enum Problem {
           + " `peer.deliveryclient.addressOverrides`. If they are running, open their ports in the"
           + " firewall and check the TLS CAs."),
   ORDERERS_REFUSE(
-      "While this node is the leader, it cannot fetch blocks from the orderers for itself or its"
-          + " organization.",
+      "The node cannot fetch blocks from the orderers while it is the leader. If they refuse only"
+          + " header streams, it fetches blocks, but notices a failed leader or orderer later.",
       "For `FORBIDDEN`, renew the node's certificate, or add its organization to the channel and"
           + " its role to the Readers policy. For `BAD_REQUEST`, correct the machine's clock and"
           + " make sure that no proxy terminates TLS. For `NOT_FOUND`, use orderers that serve this"
           + " channel. If the orderers have lost blocks that the node has, see \"Restored or"
-          + " re-created channels\" in the troubleshooting guide."),
+          + " re-created channels\" in the troubleshooting guide. For `SERVICE_UNAVAILABLE`, check"
+          + " the orderers' logs, and raise the limit in `General.Limits.Concurrency` if they"
+          + " report one."),
   BLOCKS_REJECTED(
       "The node rejects every block from the orderers, so its ledger stalls.",
       "Start the node with the latest configuration block, which you can download by number with"
