@@ -250,7 +250,8 @@ final class DeliverCall implements DeliverStream.Reader {
     FailureText.tlsFailure(status.getCause())
         .ifPresent(cause -> listener.report(target -> target.tlsFailed(delivery, cause)));
     if (StatusText.isMessageTooLarge(status)) {
-      endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
+      String limit = " (the limit is peer.maxRecvMsgSize, or 25% of the heap if that is less)";
+      endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status) + limit);
     } else if (mayBeStale) {
       mayBeStale = false;
       start(); // Retry with a new connection.

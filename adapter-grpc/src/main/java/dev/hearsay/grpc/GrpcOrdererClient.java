@@ -122,7 +122,12 @@ public final class GrpcOrdererClient implements OrdererClient {
   private Bytes signed(DeliverRequest request) {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
-    return DeliverCodec.encode(request, sender, clock.instant(), Bytes.wrap(nonce));
+    Bytes signed = DeliverCodec.encode(request, sender, clock.instant(), Bytes.wrap(nonce));
+    if (signed.length() > connections.channels().sizes().send()) {
+      throw new IllegalArgumentException(
+          "the request has " + signed.length() + " bytes, which exceeds peer.maxSendMsgSize");
+    }
+    return signed;
   }
 
   @Override

@@ -179,12 +179,31 @@ class GrpcOrdererClientTest {
             orderers.settings(),
             UnaryOperator.identity(),
             InstantSource.system(),
-            new GrpcLimits.Sizes(10_000, 1, 1, defaults.window()));
+            new GrpcLimits.Sizes(10_000, defaults.send(), 1, defaults.window()));
     TestOrderer orderer = orderers.start();
     orderer.sendWholeBlocks();
     orderer.order(10_000);
 
-    assertThat(endOf(client, orderer.orderer()).cause()).isEqualTo(DeliveryEnd.BLOCK_TOO_LARGE);
+    Ended end = endOf(client, orderer.orderer());
+
+    assertThat(end.cause()).isEqualTo(DeliveryEnd.BLOCK_TOO_LARGE);
+    assertThat(end.detail()).contains("peer.maxRecvMsgSize", "heap");
+  }
+
+  @Test
+  void requestAboveTheLimitIsNotSent() {
+    GrpcLimits.Sizes defaults = GrpcLimits.Sizes.DEFAULTS;
+    GrpcOrdererClient client =
+        orderers.client(
+            orderers.settings(),
+            UnaryOperator.identity(),
+            InstantSource.system(),
+            new GrpcLimits.Sizes(defaults.receive(), 10, 1, defaults.window()));
+    TestOrderer orderer = orderers.start();
+    orderer.refuse(DeliveryEnd.FORBIDDEN);
+
+    assertThat(endOf(client, orderer.orderer()).detail()).contains("peer.maxSendMsgSize");
+    assertThat(orderer.acceptedConnections()).isZero();
   }
 
   @Test

@@ -119,7 +119,9 @@ final class AdapterModules {
     LedgerModule ledgers = ledgers(keepsLedgers);
     shared.add(settings.backfills() ? ledgers : ledgers.withoutBackfill());
     // The orderer client uses gRPC regardless of the peer transport.
-    shared.add(new GrpcOrdererModule(settings.ordererTransport(), transports));
+    shared.add(
+        new GrpcOrdererModule(
+            settings.ordererTransport(), settings.transport().limits(), transports));
     // All nodes share one store, which is opened on first use.
     shared.add(
         new PrivateDataModule(

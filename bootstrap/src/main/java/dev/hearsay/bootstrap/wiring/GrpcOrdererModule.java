@@ -16,22 +16,34 @@ import java.time.InstantSource;
 /** Binds {@link OrdererClient} to Fabric's Deliver service over gRPC. */
 public final class GrpcOrdererModule extends AbstractModule {
   private final GrpcOrdererSettings settings;
+  private final GrpcLimits limits;
   private final GrpcTransports transports;
 
   /**
-   * Creates the module for one node.
+   * Creates the module for one node, with the default limits on message sizes.
    *
    * @param transports the threads that all nodes in the process share
    */
   public GrpcOrdererModule(GrpcOrdererSettings settings, GrpcTransports transports) {
+    this(settings, GrpcLimits.DEFAULTS, transports);
+  }
+
+  /**
+   * Creates the module for one node.
+   *
+   * @param limits the limits on message sizes; a block is also limited to 25% of the heap
+   * @param transports the threads that all nodes in the process share
+   */
+  public GrpcOrdererModule(
+      GrpcOrdererSettings settings, GrpcLimits limits, GrpcTransports transports) {
     this.settings = settings;
+    this.limits = limits;
     this.transports = transports;
   }
 
   /**
    * Provides the client. It is not a singleton, so only a node that can become a leader creates
-   * one. {@code peer.maxRecvMsgSize} does not apply to blocks from orderers, because the channel
-   * would otherwise stall at the first block that exceeds that limit.
+   * one.
    */
   @Provides
   OrdererClient client(NodePorts node) {
@@ -41,7 +53,7 @@ public final class GrpcOrdererModule extends AbstractModule {
         node.crypto().self().identity(),
         new RequestSigner(node.crypto(), node.metrics()),
         InstantSource.system(),
-        GrpcLimits.DEFAULTS.capReceive(HeapLimits.ofThisProcess()::largestMessage).sizes(),
+        limits.capReceive(HeapLimits.ofThisProcess()::largestMessage).sizes(),
         System.getenv());
   }
 }

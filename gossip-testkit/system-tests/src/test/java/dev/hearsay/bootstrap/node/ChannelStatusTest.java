@@ -76,14 +76,24 @@ class ChannelStatusTest extends NodeFixture {
   }
 
   @Test
-  void ordererSendsBlocksThatNoPeerMaySend() {
-    folder.with("peer.maxRecvMsgSize", "10000");
-    try (TestOrderer _ = SampleOrderer.sending(folder, genesis, maker.next(20_000).serialized());
-        Running leader = startWithAdmin()) {
-      await()
-          .atMost(TIMEOUT)
-          .untilAsserted(() ->
-              assertThat(leader.channels()).containsPattern("mychannel +\\(this node\\) +2 "));
+  void blockFromAnOrdererWaitsUntilTheLimitThatTheNodeNamesIsRaised() {
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis, maker.next(20_000).serialized())) {
+      folder.with("peer.maxRecvMsgSize", "10000");
+      try (Running leader = startWithAdmin()) {
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(() ->
+                assertThat(leader.channels())
+                    .containsPattern("no blocks from orderers: .* 10000.*peer.maxRecvMsgSize"));
+      }
+
+      folder.with("peer.maxRecvMsgSize", "30000");
+      try (Running leader = startWithAdmin()) {
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(() ->
+                assertThat(leader.channels()).containsPattern("mychannel +\\(this node\\) +2 "));
+      }
     }
   }
 

@@ -54,12 +54,8 @@ public final class StallDetector implements InlineListener {
    */
   static final Duration GRACE_PERIOD = Readiness.TIMEOUT.minusSeconds(5);
 
-  private static final String PEER_SIZE_ADVICE =
+  private static final String SIZE_ADVICE =
       "; increase the heap or peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
-
-  /** {@code peer.maxRecvMsgSize} does not apply to blocks from orderers. */
-  private static final String ORDERER_SIZE_ADVICE =
-      "; increase the heap: a block from an orderer is limited to 25% of the heap, and to 100 MiB";
 
   private final AtomicLong oversizedMessages = new AtomicLong();
 
@@ -200,8 +196,8 @@ public final class StallDetector implements InlineListener {
           .delivery()
           .filter(orderers -> !orderers.problem().isEmpty())
           .filter(orderers -> orderers.ends().containsKey(DeliveryEnd.BLOCK_TOO_LARGE))
-          .flatMap(orderers ->
-              ordererStall(Cause.BLOCK_TOO_LARGE, orderers.problem(), ORDERER_SIZE_ADVICE));
+          .flatMap(
+              orderers -> ordererStall(Cause.BLOCK_TOO_LARGE, orderers.problem(), SIZE_ADVICE));
     }
 
     /**
@@ -217,7 +213,7 @@ public final class StallDetector implements InlineListener {
         return stall(
             Cause.BLOCK_TOO_LARGE,
             "block %s has not arrived, and peers are sending messages that are too large%s"
-                .formatted(Long.toUnsignedString(height), PEER_SIZE_ADVICE));
+                .formatted(Long.toUnsignedString(height), SIZE_ADVICE));
       }
       return isBelow(height, higher(heights.proven(), heights.majorityClaim()))
           ? stall(Cause.BLOCK_MISSING, waiting)

@@ -124,9 +124,8 @@ class StallDetectorTest extends ChannelFixture {
     orderer.end(DeliveryEnd.BLOCK_TOO_LARGE);
 
     assertThat(after(1, channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
-    assertThat(detector.stalls().getFirst().describe())
-        .contains("increase the heap")
-        .doesNotContain("peer.maxRecvMsgSize");
+    assertThat(detector.stalls().getFirst().describePublicly())
+        .contains("increase the heap or peer.maxRecvMsgSize");
   }
 
   @ParameterizedTest
