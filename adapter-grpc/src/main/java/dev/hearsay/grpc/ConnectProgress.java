@@ -7,9 +7,9 @@ import dev.hearsay.net.NameLookups;
 import dev.hearsay.net.SilentAddresses;
 import dev.hearsay.pki.FailureText;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
@@ -17,6 +17,8 @@ import io.grpc.netty.shaded.io.netty.handler.proxy.ProxyHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * a proxy, and the TLS handshake. The {@link EndpointResolver} knows the state of the lookup, and
  * this class observes the other steps on the channel's sockets.
  *
+ * <p>While gRPC connects to one address, it retries the addresses that have failed. Several sockets
+ * may therefore be open, and the one that has come furthest explains the failure.
+ *
  * <p>This class also tells {@link SilentAddresses} which addresses have timed out, so that later
  * dials try them last.
  *
@@ -32,12 +37,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectProgress {
 
-  /** A socket whose TCP connection has been accepted. */
-  private record ConnectedSocket(SocketAddress address, ChannelPipeline handlers) {
+  /**
+   * A socket that has begun to connect.
+   *
+   * @param tunnel the handler that asks the proxy for a tunnel, if there is a proxy
+   */
+  private record Dial(SocketAddress address, Channel socket, @Nullable ProxyHandler tunnel) {
+
+    boolean hasOpenedTunnel() {
+      return tunnel != null && tunnel.isConnected();
+    }
 
     /** gRPC adds the TLS handler once the socket, and the tunnel of a proxy, have connected. */
     boolean isInTlsHandshake() {
-      SslHandler tls = handlers.get(SslHandler.class);
+      SslHandler tls = socket.pipeline().get(SslHandler.class);
       return tls != null && !tls.handshakeFuture().isDone();
     }
   }
@@ -46,11 +59,8 @@ final class ConnectProgress {
   private final SilentAddresses silentAddresses;
   private final Duration timeout;
 
-  /** The handler that asks the proxy for a tunnel on the latest socket, if there is a proxy. */
-  private volatile @Nullable ProxyHandler tunnel;
-
-  /** The latest socket that has connected. */
-  private volatile @Nullable ConnectedSocket connected;
+  /** The latest dial, and the earlier ones whose sockets were still open when it began. */
+  private final List<Dial> dials = new CopyOnWriteArrayList<>();
 
   /** Whether an address has used up its share of the timeout without answering. */
   private volatile boolean hasAddressTimedOut;
@@ -83,14 +93,14 @@ final class ConnectProgress {
         SocketAddress remote,
         SocketAddress local,
         ChannelPromise promise) {
-      tunnel = context.pipeline().get(ProxyHandler.class);
+      dials.removeIf(dial -> !dial.socket().isOpen());
+      dials.add(new Dial(remote, context.channel(), context.pipeline().get(ProxyHandler.class)));
       var _ =
           context
               .connect(remote, local, promise)
               .addListener(connect -> {
                 if (connect.isSuccess()) {
                   silentAddresses.answered(remote);
-                  connected = new ConnectedSocket(remote, context.pipeline());
                 } else if (connect.cause() instanceof ConnectTimeoutException) {
                   silentAddresses.timedOut(remote);
                   hasAddressTimedOut = true;
@@ -111,17 +121,17 @@ final class ConnectProgress {
    * address that had the whole timeout counts as silent, or a frozen server would hide the others.
    */
   String onTimeout() {
-    ConnectedSocket frozen = connected;
-    if (frozen != null && !hasAddressTimedOut) {
-      silentAddresses.timedOut(frozen.address());
+    for (Dial dial : dials) {
+      if (dial.socket().isActive() && !hasAddressTimedOut) {
+        silentAddresses.timedOut(dial.address());
+      }
     }
     return isAtProxy() ? atProxy(timeoutReason()) : timeoutReason();
   }
 
   /** Returns whether the channel uses a proxy that has not opened the tunnel yet. */
   private boolean isAtProxy() {
-    ProxyHandler latest = tunnel;
-    return resolver.usesProxy() && (latest == null || !latest.isConnected());
+    return resolver.usesProxy() && dials.stream().noneMatch(Dial::hasOpenedTunnel);
   }
 
   private String atProxy(String reason) {
@@ -137,7 +147,6 @@ final class ConnectProgress {
     if (resolver.isLookupSlow()) { // The lookup may have left too little time for the handshake.
       return reason + ", after a slow DNS lookup of " + nextHop.host();
     }
-    ConnectedSocket latest = connected;
-    return latest != null && latest.isInTlsHandshake() ? FailureText.HANDSHAKE_TIMEOUT : reason;
+    return dials.stream().anyMatch(Dial::isInTlsHandshake) ? FailureText.HANDSHAKE_TIMEOUT : reason;
   }
 }

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn.
- * If the endpoint is reached through a proxy, the proxy's name is resolved instead.
+ * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn,
+ * and meanwhile retries those that have failed. If the endpoint is reached through a proxy, the
+ * proxy's name is resolved instead.
  *
  * <p>gRPC's built-in resolver has two problems. It rejects host names that {@link URI} cannot
  * parse, such as {@code peer0_org1}. It also does not reveal the number of addresses, which {@link
