@@ -27,6 +27,25 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.inject</groupId>
+          <artifactId>guice</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The same Guice and ASM as in the executable. See bootstrap/pom.xml. -->
+      <groupId>com.google.inject</groupId>
+      <artifactId>guice</artifactId>
+      <version>${guice.version}</version>
+      <classifier>classes</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <!-- Optional for applications that embed a node, so it is not a transitive dependency of the artifact above. -->

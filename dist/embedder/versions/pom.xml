@@ -62,6 +62,12 @@
                 <dependencyConvergence/>
                 <requireUpperBoundDeps/>
                 <banDuplicatePomDependencyVersions/>
+                <bannedDependencies>
+                  <message>A second Guice JAR breaks applications that use Guice 6 or the module path.</message>
+                  <excludes>
+                    <exclude>com.google.inject:guice:*:*:*:classes</exclude>
+                  </excludes>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

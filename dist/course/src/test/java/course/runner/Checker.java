@@ -17,8 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -35,10 +33,6 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 final class Checker {
   private static final int MAX_REASON_LENGTH = 600;
 
-  /** Guice 7 cannot find line numbers in Java 25 class files, and logs that with a stack trace. */
-  private static final Logger GUICE_LINES =
-      Logger.getLogger("com.google.inject.internal.util.LineNumbers");
-
   private final Path tests;
   private final Path sources;
 
@@ -46,7 +40,6 @@ final class Checker {
   private final Map<String, ClassLoader> compiled = new HashMap<>();
 
   Checker(Path project) {
-    GUICE_LINES.setLevel(Level.OFF);
     tests = project.resolve("src/test/java");
     sources = project.resolve("src/main/java");
   }

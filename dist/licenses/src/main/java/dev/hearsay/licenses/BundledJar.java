@@ -83,7 +83,7 @@ record BundledJar(
       return new BundledJar(
           location,
           name.group(1),
-          name.group(2).replaceFirst("-linux-.*", ""),
+          name.group(2).replaceFirst("-(classes|linux-.*)", ""),
           hasNativeCode,
           files);
     }
