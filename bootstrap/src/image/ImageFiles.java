@@ -234,8 +234,8 @@ public final class ImageFiles {
    * <p>For fast startup, the heap starts small, class loading does not trigger a full collection,
    * and the optimizing compiler (C2) waits for three times as many invocations as usual and inlines
    * less. The young generation is small, which keeps collection pauses short. Warnings go to
-   * standard error, because standard output is reserved for results. The Corretto and JNA native
-   * libraries are loaded from the system library directory instead of from their JARs.
+   * standard error, because standard output is reserved for results. Corretto's native library is
+   * loaded from the system library directory instead of from its JAR.
    */
   private static String options() {
     String options =
@@ -246,8 +246,7 @@ public final class ImageFiles {
             + " -XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000"
             + " -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled"
             + " -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false"
-            + " -Dcom.amazon.corretto.crypto.provider.useExternalLib=true"
-            + " -Djna.boot.library.path=/usr/lib";
+            + " -Dcom.amazon.corretto.crypto.provider.useExternalLib=true";
     if (VERSION <= 26) {
       // With compact object headers, these versions copy some arrays incorrectly.
       options += " -XX:-UseCompactObjectHeaders";
@@ -453,8 +452,6 @@ public final class ImageFiles {
     boolean signature = name.matches("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
     boolean elsewhere =
         (name.matches("META-INF/native/.+") && !name.endsWith(ARM ? "aarch_64.so" : "x86_64.so"))
-            || (name.matches("com/sun/jna/[^/]+-[^/]+/.+")
-                && !name.startsWith("com/sun/jna/linux-" + (ARM ? "aarch64/" : "x86-64/")))
             // Hearsay ships only the x86-64 build of Corretto.
             || (ARM && name.endsWith("/libamazonCorrettoCryptoProvider.so"));
     boolean unused = signature || elsewhere || UNUSED_CLASSES.matcher(name).matches();

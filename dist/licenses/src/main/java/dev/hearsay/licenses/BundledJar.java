@@ -34,10 +34,8 @@ record BundledJar(
 
   private static final Pattern VERSIONED = Pattern.compile("(.+?)-(\\d.*)\\.jar");
   private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|dylib|jnilib)");
-
-  /** {@code AL2.0} is JNA's name for the Apache License. */
   private static final Pattern LEGAL =
-      Pattern.compile("META-INF/(AL2\\.0|.*(LICENSE|NOTICE)(?!.*\\.class$).*)");
+      Pattern.compile("META-INF/.*(LICENSE|NOTICE)(?!.*\\.class$).*");
 
   /** Reads {@code hearsay.jar} and the libraries that its manifest lists. */
   static List<BundledJar> ofProgram(Path directory) throws IOException {

@@ -1,31 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.pkcs11;
 
-import com.sun.jna.Function;
-import com.sun.jna.Library;
-import com.sun.jna.Memory;
-import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
-import com.sun.jna.NativeLong;
-import com.sun.jna.Pointer;
-import com.sun.jna.ptr.LongByReference;
-import com.sun.jna.ptr.PointerByReference;
+import static java.lang.foreign.MemorySegment.NULL;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.io.File;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a native PKCS #11 library through JNA. {@code CK_ULONG} must be 64 bits wide, as it is on
- * Linux and macOS.
+ * Calls a native PKCS #11 library through the foreign function API. {@code CK_ULONG} must be 64
+ * bits wide, as it is on Linux and macOS.
  */
+@SuppressWarnings("restricted")
 final class NativeCryptoki implements Cryptoki {
 
   /** A function, and its position in {@code CK_FUNCTION_LIST}. */
@@ -73,17 +75,11 @@ final class NativeCryptoki implements Cryptoki {
   private static final int SERIAL_NUMBER_BYTES = 16;
   private static final int FLAGS_OFFSET = 96;
 
-  /** The dlopen flags RTLD_NOW and RTLD_LOCAL. */
-  private static final int NOW_AND_LOCAL = 2;
+  /** The dlopen flag that reports a missing symbol at once, instead of exiting at its first use. */
+  private static final int RTLD_NOW = 2;
 
   private final String name;
-  private @Nullable Linked linked;
-
-  /**
-   * A library and its function list. Holding a reference to the library keeps JNA from unloading
-   * it.
-   */
-  private record Linked(NativeLibrary library, Pointer functions) {}
+  private @Nullable MemorySegment functions;
 
   /**
    * Creates an instance. The library is not loaded until the first call, because loading runs the
@@ -95,52 +91,85 @@ final class NativeCryptoki implements Cryptoki {
     this.name = name;
   }
 
-  private synchronized Pointer functions() {
-    if (linked == null) {
-      linked = load();
+  private synchronized MemorySegment functions() {
+    if (functions == null) {
+      functions = load();
     }
-    return linked.functions();
+    return functions;
   }
 
-  private Linked load() {
+  /** Loads the library for the life of the process, and returns its function list. */
+  private MemorySegment load() {
     if (new File(name).getParent() != null && !Files.exists(Path.of(name))) {
       throw TokenException.permanent(
           "no such file: " + name, "install the HSM's PKCS #11 library, or correct the path", null);
     }
-    try {
-      return link();
-    } catch (LinkageError e) {
-      // The reason is on the second line of the error message, or on the first if there is only one
-      // line.
-      String reason =
-          String.valueOf(e.getMessage())
-              .lines()
-              .limit(2)
-              .reduce((first, second) -> second)
-              .orElse("");
+    try (Arena arena = Arena.ofConfined()) {
+      if (!JAVA_LONG.equals(Linker.nativeLinker().canonicalLayouts().get("long"))) {
+        throw new UnsatisfiedLinkError("only 64-bit Linux and macOS are supported");
+      }
+      MemorySegment library = callLoader("dlopen", arena.allocateFrom(name), RTLD_NOW);
+      MemorySegment getList = callLoader("dlsym", library, arena.allocateFrom("C_GetFunctionList"));
+      MemorySegment list = arena.allocate(ADDRESS);
+      invoke(JAVA_LONG, getList, list);
+      if (list.get(ADDRESS, 0).equals(NULL)) {
+        throw new UnsatisfiedLinkError("C_GetFunctionList returned no functions");
+      }
+      return list.get(ADDRESS, 0).reinterpret(Long.MAX_VALUE);
+    } catch (LinkageError | IllegalCallerException e) {
       throw TokenException.permanent(
-          "the library " + name + " cannot be loaded: " + reason,
+          "the library " + name + " cannot be loaded: " + e.getMessage(),
           "specify the HSM's PKCS #11 library, and install its dependencies",
           e);
     }
   }
 
-  private Linked link() {
-    if (NativeLong.SIZE != Long.BYTES) {
-      throw new UnsatisfiedLinkError("only 64-bit Linux and macOS are supported");
+  /**
+   * Calls the system's dynamic loader. {@link SymbolLookup#libraryLookup} would not say why it
+   * fails, such as which dependency is missing.
+   */
+  private static MemorySegment callLoader(String function, Object... arguments) {
+    SymbolLookup system = Linker.nativeLinker().defaultLookup();
+    MemorySegment dlerror = system.findOrThrow("dlerror");
+    // The JVM may use the loader to link the first call, which would erase the error.
+    invoke(ADDRESS, dlerror);
+    var result = (MemorySegment) invoke(ADDRESS, system.findOrThrow(function), arguments);
+    if (result.equals(NULL)) {
+      var error = (MemorySegment) invoke(ADDRESS, dlerror);
+      throw new UnsatisfiedLinkError(
+          error.equals(NULL)
+              ? function + " failed"
+              : error.reinterpret(Long.MAX_VALUE).getString(0));
     }
-    NativeLibrary library =
-        NativeLibrary.getInstance(name, Map.of(Library.OPTION_OPEN_FLAGS, NOW_AND_LOCAL));
-    PointerByReference functions = new PointerByReference();
-    library.getFunction("C_GetFunctionList").invokeLong(new Object[] {functions});
-    if (functions.getValue() == null) {
-      throw new UnsatisfiedLinkError("C_GetFunctionList returned no functions");
+    return result;
+  }
+
+  /** Calls a C function whose parameters have the types of the arguments. */
+  private static Object invoke(MemoryLayout result, MemorySegment function, Object... arguments) {
+    MemoryLayout[] parameters =
+        Arrays.stream(arguments).map(NativeCryptoki::layoutOf).toArray(MemoryLayout[]::new);
+    MethodHandle handle =
+        Linker.nativeLinker().downcallHandle(function, FunctionDescriptor.of(result, parameters));
+    try {
+      return handle.invokeWithArguments(arguments);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable checked) {
+      throw new AssertionError("a C function cannot throw", checked);
     }
-    return new Linked(library, functions.getValue());
+  }
+
+  private static MemoryLayout layoutOf(Object argument) {
+    return switch (argument) {
+      case Byte _ -> JAVA_BYTE;
+      case Integer _ -> JAVA_INT;
+      case Long _ -> JAVA_LONG;
+      default -> ADDRESS;
+    };
   }
 
   /** Calls a function, and returns false if the result code equals {@code tolerated}. */
-  private boolean callTolerating(long tolerated, Call call, @Nullable Object... arguments)
+  private boolean callTolerating(long tolerated, Call call, Object... arguments)
       throws CryptokiException {
     try {
       call(call, arguments);
@@ -153,10 +182,10 @@ final class NativeCryptoki implements Cryptoki {
     }
   }
 
-  private void call(Call call, @Nullable Object... arguments) throws CryptokiException {
+  private void call(Call call, Object... arguments) throws CryptokiException {
     // The list contains a version field followed by one pointer per function.
-    Pointer address = functions().getPointer((1L + call.position) * Native.POINTER_SIZE);
-    long answer = Function.getFunction(address).invokeLong(arguments);
+    MemorySegment function = functions().getAtIndex(ADDRESS, 1L + call.position);
+    long answer = (long) invoke(JAVA_LONG, function, arguments);
     if (answer != CryptokiException.OK) {
       throw new CryptokiException(call.title, answer);
     }
@@ -164,37 +193,46 @@ final class NativeCryptoki implements Cryptoki {
 
   @Override
   public boolean initialize() throws CryptokiException {
-    long[] threadSafe = {0, 0, 0, 0, OS_LOCKING_OK, 0};
-    return callTolerating(CryptokiException.ALREADY_INITIALIZED, Call.INITIALIZE, threadSafe);
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment threadSafe = arena.allocateFrom(JAVA_LONG, 0, 0, 0, 0, OS_LOCKING_OK, 0);
+      return callTolerating(CryptokiException.ALREADY_INITIALIZED, Call.INITIALIZE, threadSafe);
+    }
   }
 
   @Override
   public void finalizeLibrary() throws CryptokiException {
-    call(Call.FINALIZE, (Object) null);
+    call(Call.FINALIZE, NULL);
   }
 
   @Override
   public List<Long> getSlotList() throws CryptokiException {
-    LongByReference count = new LongByReference();
-    call(Call.GET_SLOT_LIST, TRUE, null, count);
-    long[] slots = new long[Math.toIntExact(count.getValue())];
-    call(Call.GET_SLOT_LIST, TRUE, slots, count);
-    return Arrays.stream(slots).limit(count.getValue()).boxed().toList();
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment count = arena.allocate(JAVA_LONG);
+      call(Call.GET_SLOT_LIST, TRUE, NULL, count);
+      MemorySegment slots = arena.allocate(JAVA_LONG, count.get(JAVA_LONG, 0));
+      call(Call.GET_SLOT_LIST, TRUE, slots, count);
+      return Arrays.stream(slots.toArray(JAVA_LONG))
+          .limit(count.get(JAVA_LONG, 0))
+          .boxed()
+          .toList();
+    }
   }
 
   @Override
   public Token getTokenInfo(long slot) throws CryptokiException {
-    byte[] info = new byte[TOKEN_INFO_BYTES];
-    call(Call.GET_TOKEN_INFO, slot, info);
-    return new Token(
-        slot,
-        text(info, 0, LABEL_BYTES),
-        text(info, SERIAL_NUMBER_OFFSET, SERIAL_NUMBER_BYTES),
-        pinState(ByteBuffer.wrap(info).order(ByteOrder.nativeOrder()).getLong(FLAGS_OFFSET)));
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment info = arena.allocate(TOKEN_INFO_BYTES, Long.BYTES);
+      call(Call.GET_TOKEN_INFO, slot, info);
+      return new Token(
+          slot,
+          text(info.asSlice(0, LABEL_BYTES)),
+          text(info.asSlice(SERIAL_NUMBER_OFFSET, SERIAL_NUMBER_BYTES)),
+          pinState(info.get(JAVA_LONG, FLAGS_OFFSET)));
+    }
   }
 
-  private static String text(byte[] info, int offset, int length) {
-    return new String(info, offset, length, StandardCharsets.UTF_8).stripTrailing();
+  private static String text(MemorySegment padded) {
+    return new String(padded.toArray(JAVA_BYTE), StandardCharsets.UTF_8).stripTrailing();
   }
 
   private static PinState pinState(long flags) {
@@ -207,9 +245,11 @@ final class NativeCryptoki implements Cryptoki {
   @Override
   public long openSession(long slot, boolean readWrite) throws CryptokiException {
     long flags = readWrite ? SERIAL_SESSION | RW_SESSION : SERIAL_SESSION;
-    LongByReference session = new LongByReference();
-    call(Call.OPEN_SESSION, slot, flags, null, null, session);
-    return session.getValue();
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment session = arena.allocate(JAVA_LONG);
+      call(Call.OPEN_SESSION, slot, flags, NULL, NULL, session);
+      return session.get(JAVA_LONG, 0);
+    }
   }
 
   @Override
@@ -219,39 +259,40 @@ final class NativeCryptoki implements Cryptoki {
 
   @Override
   public void login(long session, String pin) throws CryptokiException {
-    byte[] bytes = pin.getBytes(StandardCharsets.UTF_8);
-    callTolerating(
-        CryptokiException.ALREADY_LOGGED_IN, Call.LOGIN, session, USER, bytes, (long) bytes.length);
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, pin.getBytes(StandardCharsets.UTF_8));
+      callTolerating(
+          CryptokiException.ALREADY_LOGGED_IN, Call.LOGIN, session, USER, bytes, bytes.byteSize());
+    }
   }
 
   @Override
   public OptionalLong findObject(long session, ObjectClass kind, byte[] id)
       throws CryptokiException {
-    // The template holds two attributes (each a type, a value address, and a value length),
-    // followed by the values.
-    long values = 2 * 3 * Long.BYTES;
-    try (Memory template = new Memory(values + Long.BYTES + id.length)) {
-      long address = Pointer.nativeValue(template) + values;
-      long[] attributes = {ID, address + Long.BYTES, id.length, CLASS, address, Long.BYTES};
-      template.write(0, attributes, 0, attributes.length);
-      template.setLong(values, PRIVATE_KEY);
-      template.write(values + Long.BYTES, id, 0, id.length);
+    try (Arena arena = Arena.ofConfined()) {
+      long idAddress = arena.allocateFrom(JAVA_BYTE, id).address();
+      long classAddress = arena.allocateFrom(JAVA_LONG, PRIVATE_KEY).address();
+      // Each attribute has a type, the address of its value, and the value's length.
+      MemorySegment template =
+          arena.allocateFrom(JAVA_LONG, ID, idAddress, id.length, CLASS, classAddress, Long.BYTES);
       call(Call.FIND_OBJECTS_INIT, session, template, kind == ObjectClass.ANY ? 1L : 2L);
+      MemorySegment found = arena.allocate(JAVA_LONG);
+      MemorySegment count = arena.allocate(JAVA_LONG);
+      call(Call.FIND_OBJECTS, session, found, 1L, count);
+      call(Call.FIND_OBJECTS_FINAL, session);
+      return Arrays.stream(found.toArray(JAVA_LONG)).limit(count.get(JAVA_LONG, 0)).findFirst();
     }
-    long[] found = new long[1];
-    LongByReference count = new LongByReference();
-    call(Call.FIND_OBJECTS, session, found, 1L, count);
-    call(Call.FIND_OBJECTS_FINAL, session);
-    return count.getValue() == 0 ? OptionalLong.empty() : OptionalLong.of(found[0]);
   }
 
   @Override
   public byte[] sign(long session, long key, byte[] hash) throws CryptokiException {
-    long[] mechanism = {ECDSA, 0, 0};
-    call(Call.SIGN_INIT, session, mechanism, key);
-    byte[] signature = new byte[MAX_SIGNATURE_BYTES];
-    LongByReference length = new LongByReference(signature.length);
-    call(Call.SIGN, session, hash, (long) hash.length, signature, length);
-    return Arrays.copyOf(signature, Math.toIntExact(length.getValue()));
+    try (Arena arena = Arena.ofConfined()) {
+      call(Call.SIGN_INIT, session, arena.allocateFrom(JAVA_LONG, ECDSA, 0, 0), key);
+      MemorySegment data = arena.allocateFrom(JAVA_BYTE, hash);
+      MemorySegment signature = arena.allocate(MAX_SIGNATURE_BYTES);
+      MemorySegment length = arena.allocateFrom(JAVA_LONG, signature.byteSize());
+      call(Call.SIGN, session, data, data.byteSize(), signature, length);
+      return signature.asSlice(0, length.get(JAVA_LONG, 0)).toArray(JAVA_BYTE);
+    }
   }
 }

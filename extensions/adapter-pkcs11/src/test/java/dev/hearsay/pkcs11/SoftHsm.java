@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.pkcs11;
 
-import com.sun.jna.Library;
-import com.sun.jna.Native;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,11 +49,6 @@ public final class SoftHsm {
 
   private SoftHsm() {}
 
-  /** The functions of the C library that change the variables of this process. */
-  private interface Environment extends Library {
-    int setenv(String name, String value, int overwrite);
-  }
-
   /** The PKCS #11 library. */
   public static String library() {
     return SoftHsmCondition.library()
@@ -69,7 +68,7 @@ public final class SoftHsm {
       Path tokens = Files.createDirectory(folder.resolve(TOKENS));
       Path file = folder.resolve("softhsm2.conf");
       Files.writeString(file, "directories.tokendir = " + tokens + "\nlog.level = ERROR\n");
-      Native.load("c", Environment.class).setenv(VARIABLE, file.toString(), 1);
+      setEnvironmentVariable(VARIABLE, file.toString());
       for (String label : List.of(TOKEN, TWICE, TWICE, LOCKED)) {
         run(
             file,
@@ -78,6 +77,21 @@ public final class SoftHsm {
       return file;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Changes the environment of this process, which Java's own API cannot do. */
+  @SuppressWarnings("restricted")
+  private static void setEnvironmentVariable(String name, String value) {
+    Linker linker = Linker.nativeLinker();
+    try (Arena arena = Arena.ofConfined()) {
+      linker
+          .downcallHandle(
+              linker.defaultLookup().findOrThrow("setenv"),
+              FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, JAVA_INT))
+          .invoke(arena.allocateFrom(name), arena.allocateFrom(value), 1);
+    } catch (Throwable e) {
+      throw new IllegalStateException("cannot set " + name, e);
     }
   }
 

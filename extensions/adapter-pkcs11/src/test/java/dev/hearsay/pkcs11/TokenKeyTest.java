@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.pkcs11;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
@@ -20,6 +21,8 @@ import java.security.spec.ECGenParameterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +141,32 @@ final class TokenKeyTest {
         new TokenSettings(name, SoftHsm.TOKEN, SoftHsm.PIN),
         "the library " + name + " cannot be loaded: ",
         "; specify the HSM's PKCS #11 library");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void fileThatIsNoLibraryIsReportedWithTheLoadersReason() throws IOException {
+    Path text = Files.writeString(folder.resolve("libtext.so"), "not a library\n".repeat(100));
+
+    assertReported(
+        new TokenSettings(text.toString(), SoftHsm.TOKEN, SoftHsm.PIN),
+        "cannot be loaded: " + text + ": ",
+        "ELF");
+  }
+
+  /** Renames something that a copy of SoftHSM needs. The names have the same length. */
+  @ParameterizedTest
+  @EnabledOnOs(OS.LINUX)
+  @CsvSource({"libstdc++.so, libabsent.so", "pthread_mutex_lock, an_absent_function"})
+  void missingDependencyIsNamed(String needed, String absent) throws IOException {
+    String content = Files.readString(Path.of(SoftHsm.library()), ISO_8859_1);
+    Path copy = folder.resolve("libmodule.so");
+    Files.writeString(copy, content.replace(needed, absent), ISO_8859_1);
+
+    assertReported(
+        new TokenSettings(copy.toString(), SoftHsm.TOKEN, SoftHsm.PIN),
+        absent,
+        "install its dependencies");
   }
 
   private static void assertReported(TokenSettings settings, String... parts) {
