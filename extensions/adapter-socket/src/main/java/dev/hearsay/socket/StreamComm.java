@@ -17,6 +17,7 @@ import dev.hearsay.net.GuardedListener;
 import dev.hearsay.net.HealthChecks;
 import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.StreamTransport.Connection;
+import dev.hearsay.socket.TcpTransport.Caller;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -198,15 +200,16 @@ public final class StreamComm implements Comm, TlsTrust {
   private Established connect(Session session, Endpoint endpoint, Signal purpose)
       throws IOException {
     session.beginDial();
-    // The value ends with this thread, which serves only one connection.
-    TcpTransport.CALLER.set(
-        new TcpTransport.Caller(host, acceptor == null ? port : port(), settings.openTimeout));
+    Caller caller =
+        new Caller(
+            host, acceptor == null ? port : port(), settings.openTimeout, new AtomicReference<>());
+    Endpoint address = Endpoint.parse(endpoint.text()).pinnedTo(endpoint.pinnedAddress());
     Connection connection =
-        transport.dial(Endpoint.parse(endpoint.text()).pinnedTo(endpoint.pinnedAddress()));
+        ScopedValue.where(TcpTransport.CALLER, caller).call(() -> transport.dial(address));
     try {
       return handshake(session, connection, endpoint, purpose);
     } catch (IOException e) {
-      TcpTransport.handshakeFailed();
+      caller.handshakeFailed();
       throw e;
     }
   }

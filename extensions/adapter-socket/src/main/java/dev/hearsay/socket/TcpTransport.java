@@ -23,6 +23,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The transport named {@code tcp}. The channel of each connection is a {@link SocketChannel}. */
 public final class TcpTransport implements StreamTransport {
@@ -38,13 +39,22 @@ public final class TcpTransport implements StreamTransport {
    * The node for which the current thread dials. A field cannot hold it, because several nodes may
    * share this transport, or call it through another transport.
    */
-  static final ThreadLocal<Caller> CALLER = new ThreadLocal<>();
+  static final ScopedValue<Caller> CALLER = ScopedValue.newInstance();
 
-  /** The address to which the current thread has connected with the whole timeout left. */
-  private static final ThreadLocal<SocketAddress> CONNECTED = new ThreadLocal<>();
-
-  /** A node's listen address, and the total time that it allows for a dial. */
-  record Caller(String host, int port, Duration timeout) {}
+  /**
+   * A node's listen address, and the total time that it allows for one dial.
+   *
+   * @param reached receives the address to which the dial has connected with the whole timeout left
+   */
+  record Caller(String host, int port, Duration timeout, AtomicReference<SocketAddress> reached) {
+    /**
+     * Records that the connection did not lead to a node. Its address then counts as silent, or a
+     * frozen server would hide the others.
+     */
+    void handshakeFailed() {
+      Optional.ofNullable(reached.get()).ifPresent(SILENT::timedOut);
+    }
+  }
 
   private final NameLookups lookups;
 
@@ -85,7 +95,7 @@ public final class TcpTransport implements StreamTransport {
 
   @Override
   public Connection dial(Endpoint address) throws IOException {
-    Caller caller = CALLER.get();
+    Caller caller = CALLER.isBound() ? CALLER.get() : null;
     Duration timeout = caller == null ? settings().openTimeout : caller.timeout();
     InetAddress[] found = lookUp(address.hostToDial(), timeout);
     DialOrder order =
@@ -101,7 +111,7 @@ public final class TcpTransport implements StreamTransport {
             .connect(hosts.get(i), last ? 0 : (int) DialOrder.STREAM_FALLBACK.toMillis());
         SILENT.answered(hosts.get(i));
         if (caller != null && !hasSkippedSilence) {
-          CONNECTED.set(hosts.get(i));
+          caller.reached().set(hosts.get(i));
         }
         return Connection.of(channel);
       } catch (IOException e) {
@@ -115,14 +125,6 @@ public final class TcpTransport implements StreamTransport {
         }
       }
     }
-  }
-
-  /**
-   * Records that the current thread's connection did not lead to a node. Its address then counts as
-   * silent, or a frozen server would hide the others.
-   */
-  static void handshakeFailed() {
-    Optional.ofNullable(CONNECTED.get()).ifPresent(SILENT::timedOut);
   }
 
   /** Gives up before the dial's timeout, so that the failure names the lookup. */

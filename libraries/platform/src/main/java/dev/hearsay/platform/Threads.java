@@ -27,7 +27,7 @@ public final class Threads {
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Marks the virtual threads of an {@link #applicationPool}, which cannot have a subclass. */
-  private static final ThreadLocal<Boolean> IS_OVERFLOW = ThreadLocal.withInitial(() -> false);
+  private static final ScopedValue<Boolean> OVERFLOW = ScopedValue.newInstance();
 
   private Threads() {}
 
@@ -49,8 +49,7 @@ public final class Threads {
   }
 
   private static void runAsOverflow(Runnable task) {
-    IS_OVERFLOW.set(true);
-    task.run();
+    ScopedValue.where(OVERFLOW, true).run(task);
   }
 
   /** Returns a timer with one thread, which ends when nothing is scheduled. */
@@ -94,8 +93,7 @@ public final class Threads {
 
   /** Returns whether this class created the calling thread. */
   public static boolean ownsCurrentThread() {
-    Thread caller = Thread.currentThread();
-    return caller instanceof NodeThread || (caller.isVirtual() && IS_OVERFLOW.get());
+    return Thread.currentThread() instanceof NodeThread || OVERFLOW.isBound();
   }
 
   /** The threads of a pool get the class loader of its creator, whichever thread starts them. */

@@ -40,7 +40,7 @@ final class FailFast implements InvocationInterceptor {
 
   private static final Duration UNLIMITED = Duration.ofDays(365);
 
-  private static final ThreadLocal<@Nullable Step> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<Step> CURRENT = ScopedValue.newInstance();
 
   private final Duration timeout;
 
@@ -70,7 +70,7 @@ final class FailFast implements InvocationInterceptor {
    * @param what what the test waits for, used in the failure message if it is interrupted
    */
   static <T extends @Nullable Object> T waiting(String what, Wait<T> wait) {
-    Step step = Objects.requireNonNullElseGet(CURRENT.get(), Step::new);
+    Step step = CURRENT.orElse(new Step());
     step.waiting = true;
     try {
       return wait.run();
@@ -85,15 +85,13 @@ final class FailFast implements InvocationInterceptor {
 
   /** Returns whether the current thread's work counts against a test's timeout. */
   static boolean isTiming() {
-    Step step = CURRENT.get();
-    return step != null && !step.waiting;
+    return CURRENT.isBound() && !CURRENT.get().waiting;
   }
 
   /** Gives the test the whole timeout again, because the adapter has just answered. */
   static void answered() {
-    Step step = CURRENT.get();
-    if (step != null) {
-      step.busySinceNanos = System.nanoTime();
+    if (CURRENT.isBound()) {
+      CURRENT.get().busySinceNanos = System.nanoTime();
     }
   }
 
@@ -169,13 +167,10 @@ final class FailFast implements InvocationInterceptor {
 
     <T extends @Nullable Object> T run(Invocation<T> invocation) throws ExecutionException {
       thread = Thread.currentThread();
-      CURRENT.set(this);
       try {
-        return invocation.proceed();
+        return ScopedValue.where(CURRENT, this).call(invocation::proceed);
       } catch (Throwable thrown) {
         throw new ExecutionException(thrown);
-      } finally {
-        CURRENT.remove();
       }
     }
 
