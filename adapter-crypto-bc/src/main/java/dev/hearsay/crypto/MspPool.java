@@ -17,8 +17,6 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.platform.WeakInterner;
 import dev.hearsay.wire.HashFunction;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,23 +73,17 @@ final class MspPool {
   /** A place in the pool. It exists while its MSP is being parsed or used. */
   private static final class Entry {
     private final Key key;
-    private final Lock parsing = new ReentrantLock();
     private @Nullable SharedMsp msp;
 
     Entry(Key key) {
       this.key = key;
     }
 
-    Optional<SharedMsp> load(Supplier<Optional<Msp>> parser) {
-      parsing.lock();
-      try {
-        if (msp == null) {
-          msp = parser.get().map(parsed -> new SharedMsp(parsed, this)).orElse(null);
-        }
-        return Optional.ofNullable(msp);
-      } finally {
-        parsing.unlock();
+    synchronized Optional<SharedMsp> load(Supplier<Optional<Msp>> parser) {
+      if (msp == null) {
+        msp = parser.get().map(parsed -> new SharedMsp(parsed, this)).orElse(null);
       }
+      return Optional.ofNullable(msp);
     }
   }
 

@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
@@ -19,7 +17,6 @@ final class LastPush {
   private static final Push NONE =
       new Push(CompletableFuture.completedStage(null), CompletableFuture.completedStage(null));
 
-  private final Lock turn = new ReentrantLock();
   private volatile Push last = NONE;
 
   /**
@@ -36,16 +33,11 @@ final class LastPush {
    *
    * @param next passes its argument to {@link CommitService#gossipBlock}, and returns the result
    */
-  void followWith(Function<CompletableFuture<Reply>, CompletionStage<Void>> next) {
-    turn.lock();
-    try {
-      awaitRoom();
-      CompletableFuture<Reply> accepted = new CompletableFuture<>();
-      CompletableFuture<Void> room = next.apply(accepted).toCompletableFuture();
-      last = new Push(CompletableFuture.anyOf(accepted, room), room);
-    } finally {
-      turn.unlock();
-    }
+  synchronized void followWith(Function<CompletableFuture<Reply>, CompletionStage<Void>> next) {
+    awaitRoom();
+    CompletableFuture<Reply> accepted = new CompletableFuture<>();
+    CompletableFuture<Void> room = next.apply(accepted).toCompletableFuture();
+    last = new Push(CompletableFuture.anyOf(accepted, room), room);
   }
 
   private void awaitRoom() {
