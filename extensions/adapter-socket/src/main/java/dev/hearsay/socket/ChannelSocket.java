@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ final class ChannelSocket extends Socket {
 
   @Override
   public OutputStream getOutputStream() {
-    return new Output();
+    return Channels.newOutputStream(channel);
   }
 
   /** TLS calls this method at the end of the stream. The inherited method would throw. */
@@ -83,21 +84,6 @@ final class ChannelSocket extends Socket {
         lastReadNanos = System.nanoTime();
       }
       return count;
-    }
-  }
-
-  private final class Output extends OutputStream {
-    @Override
-    public void write(int one) throws IOException {
-      write(new byte[] {(byte) one});
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length);
-      while (rest.hasRemaining()) {
-        channel.write(rest);
-      }
     }
   }
 }
