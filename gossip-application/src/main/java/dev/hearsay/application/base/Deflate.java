@@ -23,8 +23,7 @@ public final class Deflate implements Compressor {
 
   @Override
   public Bytes compress(Bytes data, int from, int to) {
-    Deflater deflater = new Deflater(Deflater.BEST_SPEED, /* nowrap= */ true);
-    try {
+    try (Deflater deflater = new Deflater(Deflater.BEST_SPEED, /* nowrap= */ true)) {
       int earlier = Math.min(from, WINDOW_BYTES);
       deflater.setDictionary(data.slice(from - earlier, earlier).asByteBuffer());
       deflater.setInput(data.slice(from, to - from).asByteBuffer());
@@ -40,8 +39,6 @@ public final class Deflate implements Compressor {
         chunks.add(Bytes.wrap(chunk, 0, filled));
       } while (to == data.length() ? !deflater.finished() : filled == CHUNK_BYTES);
       return Bytes.concat(chunks);
-    } finally {
-      deflater.end();
     }
   }
 
@@ -50,8 +47,7 @@ public final class Deflate implements Compressor {
     if (length < 0) {
       return Optional.empty();
     }
-    Inflater inflater = new Inflater(/* nowrap= */ true);
-    try {
+    try (Inflater inflater = new Inflater(/* nowrap= */ true)) {
       inflater.setInput(compressed.asByteBuffer());
       // The extra byte reveals output that is too long.
       byte[] output = new byte[length + 1];
@@ -66,8 +62,6 @@ public final class Deflate implements Compressor {
           : Optional.empty();
     } catch (DataFormatException malformed) {
       return Optional.empty();
-    } finally {
-      inflater.end();
     }
   }
 }
