@@ -73,11 +73,6 @@
       <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-tree</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -8,21 +8,23 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import java.util.Arrays;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TypeInsnNode;
 
 /** An adapter or a wrapper that compiles is complete. */
 @AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
@@ -130,7 +132,7 @@ class CompletePortsTest {
     for (JavaClass type : classes) {
       if (!type.getPackageName().contains(".testkit.")) {
         ImportedClasses.methodsOf(type).stream()
-            .flatMap(method -> Stream.of(method.instructions.toArray()))
+            .map(ImportedClasses::instructionsOf)
             .flatMap(CompletePortsTest::typesTestedBy)
             .filter(classes::contain)
             .map(classes::get)
@@ -146,27 +148,40 @@ class CompletePortsTest {
   }
 
   /** Returns the types in an {@code instanceof}, a {@code switch}, or a call of isInstance. */
-  private static Stream<String> typesTestedBy(AbstractInsnNode instruction) {
-    Stream<Object> operands =
-        switch (instruction) {
-          case TypeInsnNode test when test.getOpcode() == Opcodes.INSTANCEOF ->
-              Stream.of(Type.getObjectType(test.desc));
-          case InvokeDynamicInsnNode call when call.name.equals("typeSwitch") ->
-              Stream.of(call.bsmArgs);
-          case LdcInsnNode literal when callsIsInstanceSoon(literal) -> Stream.of(literal.cst);
-          default -> Stream.empty();
-        };
-    return operands.filter(Type.class::isInstance).map(type -> ((Type) type).getClassName());
+  private static Stream<String> typesTestedBy(List<Instruction> code) {
+    return IntStream.range(0, code.size())
+        .mapToObj(start -> operandsOfTypeTest(code.subList(start, code.size())))
+        .flatMap(List::stream)
+        .filter(ClassDesc.class::isInstance)
+        .map(ClassDesc.class::cast)
+        .map(type -> type.packageName() + "." + type.displayName());
   }
 
-  /** A method reference first checks its receiver for null, which takes three instructions. */
-  private static boolean callsIsInstanceSoon(AbstractInsnNode literal) {
-    return Stream.iterate(literal, Objects::nonNull, AbstractInsnNode::getNext)
-        .limit(5)
-        .anyMatch(next ->
-            (next instanceof MethodInsnNode call && call.name.equals("isInstance"))
-                || (next instanceof InvokeDynamicInsnNode reference
-                    && Arrays.toString(reference.bsmArgs).contains("Class.isInstance")));
+  /** Returns the constants that the first instruction uses to test a type, if it does. */
+  private static List<ConstantDesc> operandsOfTypeTest(List<Instruction> code) {
+    return switch (code.getFirst()) {
+      case TypeCheckInstruction test when test.opcode() == Opcode.INSTANCEOF ->
+          List.of(test.type().asSymbol());
+      case InvokeDynamicInstruction call when call.name().equalsString("typeSwitch") ->
+          call.bootstrapArgs();
+      // A method reference first checks its receiver for null, which takes three instructions.
+      case ConstantInstruction literal
+          when code.stream().limit(5).anyMatch(CompletePortsTest::callsIsInstance) ->
+          List.of(literal.constantValue());
+      default -> List.of();
+    };
+  }
+
+  private static boolean callsIsInstance(Instruction instruction) {
+    return switch (instruction) {
+      case InvokeInstruction call -> call.name().equalsString("isInstance");
+      case InvokeDynamicInstruction reference ->
+          reference.bootstrapArgs().stream()
+              .anyMatch(argument ->
+                  argument instanceof DirectMethodHandleDesc method
+                      && method.methodName().equals("isInstance"));
+      default -> false;
+    };
   }
 
   private static boolean isPort(JavaClass type) {

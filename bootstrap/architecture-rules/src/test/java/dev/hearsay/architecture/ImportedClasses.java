@@ -9,11 +9,12 @@ import com.tngtech.archunit.core.importer.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The classes that tests check. ArchUnit imports the production classes only once, as long as all
@@ -29,14 +30,20 @@ public final class ImportedClasses {
   private ImportedClasses() {}
 
   /** Returns the methods of a class with their instructions, which ArchUnit does not import. */
-  static List<MethodNode> methodsOf(JavaClass type) {
+  static List<MethodModel> methodsOf(JavaClass type) {
     try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
-      ClassNode node = new ClassNode();
-      new ClassReader(in).accept(node, ClassReader.SKIP_DEBUG);
-      return node.methods;
+      return ClassFile.of().parse(in.readAllBytes()).methods();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  static List<Instruction> instructionsOf(MethodModel method) {
+    return method.code().stream()
+        .flatMap(CodeModel::elementStream)
+        .filter(Instruction.class::isInstance)
+        .map(Instruction.class::cast)
+        .toList();
   }
 
   /**

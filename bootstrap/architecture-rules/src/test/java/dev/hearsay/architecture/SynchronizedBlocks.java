@@ -4,11 +4,10 @@ package dev.hearsay.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds synchronized blocks, which only the instructions of a method show.
@@ -31,10 +30,10 @@ record SynchronizedBlocks(int scanned, List<String> findings) {
   }
 
   private static void scan(JavaClass candidate, List<String> findings) {
-    for (MethodNode method : ImportedClasses.methodsOf(candidate)) {
-      if (Stream.of(method.instructions.toArray())
-          .anyMatch(instruction -> instruction.getOpcode() == Opcodes.MONITORENTER)) {
-        findings.add(candidate.getName() + "." + method.name);
+    for (MethodModel method : ImportedClasses.methodsOf(candidate)) {
+      if (ImportedClasses.instructionsOf(method).stream()
+          .anyMatch(instruction -> instruction.opcode() == Opcode.MONITORENTER)) {
+        findings.add(candidate.getName() + "." + method.methodName().stringValue());
       }
     }
   }
