@@ -8,23 +8,29 @@ import static dev.hearsay.testkit.planted.Change.toAnswer;
 import static dev.hearsay.testkit.planted.Change.toNothing;
 import static dev.hearsay.testkit.planted.Change.withCall;
 import static dev.hearsay.testkit.planted.Change.withoutAdding;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.CD_long;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
+import static java.lang.constant.ConstantDescs.MTD_void;
 
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.CommitInvariants;
 import dev.hearsay.testkit.invariant.FailoverInvariant;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.GeneratorAdapter;
-import org.objectweb.asm.commons.Method;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /** A bug in one method of the production code, and the invariant that must report it. */
 enum Bug {
@@ -53,7 +59,7 @@ enum Bug {
   EQUAL_TIMESTAMP_ACCEPTED(
       "domain.id.PeerTime",
       "isAfter",
-      comparing(Opcodes.IFLT, Opcodes.IFLE),
+      comparing(Opcode.IFLT, Opcode.IFLE),
       "no alive message is relayed twice"),
 
   /** Membership responses are accepted with any nonce. */
@@ -212,7 +218,7 @@ enum Bug {
   CREATOR_NOT_CHECKED(
       "domain.peer.configupdate.ConfigUpdateValidator",
       "validate",
-      withCall("count", code -> code.push(1)),
+      withCall("count", CodeBuilder::iconst_1),
       CommitInvariants.PROVEN_CONFIGURATION),
 
   /** Blocks are never forced. */
@@ -250,10 +256,7 @@ enum Bug {
   BLOCKS_COUNTED_INSTEAD_OF_BYTES(
       "peer.delivery.SharedOrdererClient$View",
       "request",
-      first(code -> {
-        code.push(256);
-        code.storeArg(1);
-      }),
+      first(code -> code.loadConstant(256).istore(code.parameterSlot(1))),
       CommitInvariants.WITHIN_BUDGET,
       2),
   /** A leader publishes blocks, but never makes them durable. */
@@ -300,53 +303,50 @@ enum Bug {
   }
 
   /** Puts the verdict on the stack that a block is valid. */
-  private static void valid(GeneratorAdapter code) {
-    Type valid = nameOf("domain.port.MessageCryptoService$BlockVerdict$Valid");
-    code.newInstance(valid);
-    code.dup();
-    code.invokeConstructor(valid, Method.getMethod("void <init>()"));
+  private static void valid(CodeBuilder code) {
+    ClassDesc valid = nameOf("domain.port.MessageCryptoService$BlockVerdict$Valid");
+    code.new_(valid).dup().invokespecial(valid, INIT_NAME, MTD_void);
   }
 
   /** Adds the number of the block in the first argument to the delivered ones. */
-  private static void countAsDelivered(GeneratorAdapter code) {
+  private static void countAsDelivered(CodeBuilder code) {
     Label done = code.newLabel();
-    callDeliveredBlocks(code, "boolean isPast(long)");
-    code.ifZCmp(GeneratorAdapter.NE, done);
-    callDeliveredBlocks(code, "long add(long)");
-    code.pop2();
-    code.mark(done);
+    callDeliveredBlocks(code, "isPast", CD_boolean).ifne(done);
+    callDeliveredBlocks(code, "add", CD_long).pop2().labelBinding(done);
   }
 
   /** Passes the number of the block in the first argument to a method of the delivered numbers. */
-  private static void callDeliveredBlocks(GeneratorAdapter code, String method) {
-    Type numbers = nameOf("domain.block.state.DeliveredBlocks");
-    code.loadThis();
-    code.getField(nameOf("domain.block.accept.ChannelBlocks"), "delivered", numbers);
-    code.loadArg(0);
-    code.invokeVirtual(
-        nameOf("domain.block.state.PendingBlocks$Copy"), Method.getMethod("long number()"));
-    code.invokeVirtual(numbers, Method.getMethod(method));
+  private static CodeBuilder callDeliveredBlocks(
+      CodeBuilder code, String method, ClassDesc result) {
+    ClassDesc numbers = nameOf("domain.block.state.DeliveredBlocks");
+    ClassDesc copy = nameOf("domain.block.state.PendingBlocks$Copy");
+    return code.aload(code.receiverSlot())
+        .getfield(nameOf("domain.block.accept.ChannelBlocks"), "delivered", numbers)
+        .aload(code.parameterSlot(0))
+        .invokevirtual(copy, "number", MethodTypeDesc.of(CD_long))
+        .invokevirtual(numbers, method, MethodTypeDesc.of(result, CD_long));
   }
 
   /** Puts the ledger height on the stack at which the writer has failed to append. */
-  private static void heightOfFailedAppend(GeneratorAdapter code) {
-    code.loadThis();
-    code.getField(nameOf("peer.commit.LedgerWriter"), "unstoredAt", Type.LONG_TYPE);
+  private static void heightOfFailedAppend(CodeBuilder code) {
+    code.aload(code.receiverSlot())
+        .getfield(nameOf("peer.commit.LedgerWriter"), "unstoredAt", CD_long);
   }
 
   /** Makes the writer forget which blocks the listeners have seen. */
-  private static void rewindConsumer(GeneratorAdapter code) {
-    code.loadThis();
-    code.push(0L);
-    code.putField(nameOf("peer.commit.LedgerWriter"), "nextCommitting", Type.LONG_TYPE);
+  private static void rewindConsumer(CodeBuilder code) {
+    code.aload(code.receiverSlot())
+        .lconst_0()
+        .putfield(nameOf("peer.commit.LedgerWriter"), "nextCommitting", CD_long);
   }
 
   /** Puts a completed stage on the stack, as if the node had applied a change. */
-  private static void noChange(GeneratorAdapter code) {
-    code.visitInsn(Opcodes.ACONST_NULL);
-    code.invokeStatic(
-        Type.getType(CompletableFuture.class),
-        Method.getMethod("java.util.concurrent.CompletionStage completedStage(Object)"));
+  private static void noChange(CodeBuilder code) {
+    code.aconst_null()
+        .invokestatic(
+            ClassDesc.of("java.util.concurrent.CompletableFuture"),
+            "completedStage",
+            MethodTypeDesc.of(ClassDesc.of("java.util.concurrent.CompletionStage"), CD_Object));
   }
 
   /** Whether the bug is in the commit path, which only scenarios with commits run. */
@@ -375,8 +375,8 @@ enum Bug {
   }
 
   /** The class of a name below {@code dev.hearsay}. */
-  static Type nameOf(String type) {
-    return Type.getObjectType("dev/hearsay/" + type.replace('.', '/'));
+  static ClassDesc nameOf(String type) {
+    return ClassDesc.of("dev.hearsay." + type);
   }
 
   /** The name of the class with the bug. */
@@ -400,20 +400,28 @@ enum Bug {
    * @throws IllegalStateException if the method does not exist, or has nothing to change
    */
   byte[] plant(byte[] code) {
-    ClassNode type = new ClassNode();
-    new ClassReader(code).accept(type, ClassReader.SKIP_FRAMES);
-    int places = type.methods.stream().filter(this::isChanged).mapToInt(change::apply).sum();
-    if (places == 0) {
+    AtomicInteger places = new AtomicInteger();
+    MethodTransform planting =
+        (builder, element) -> {
+          if (element instanceof CodeModel original) {
+            builder.withCode(changed -> places.addAndGet(change.apply(original, changed)));
+          } else {
+            builder.with(element);
+          }
+        };
+    ClassFile files = ClassFile.of();
+    byte[] planted =
+        files.transformClass(
+            files.parse(code), ClassTransform.transformingMethods(this::isChanged, planting));
+    if (places.get() == 0) {
       throw new IllegalStateException("no place for " + this + " in " + owner + "." + method);
     }
-    ClassWriter planted = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
-    type.accept(planted);
-    return planted.toByteArray();
+    return planted;
   }
 
   /** Whether the bug is in this method, or with a star also in a lambda of it. */
-  private boolean isChanged(MethodNode candidate) {
-    String name = candidate.name;
+  private boolean isChanged(MethodModel candidate) {
+    String name = candidate.methodName().stringValue();
     String bare = method.replace("*", "");
     return name.equals(bare) || (method.endsWith("*") && name.startsWith("lambda$" + bare + "$"));
   }

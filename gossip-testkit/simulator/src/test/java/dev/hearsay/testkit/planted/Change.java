@@ -1,34 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.planted;
 
-import java.util.List;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.GeneratorAdapter;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /** A change to the bytecode of a method. */
 @FunctionalInterface
 interface Change {
 
   /**
-   * Changes a method.
+   * Writes the changed code of a method.
    *
    * @return the number of changed places; 0 if there was nothing to change
    */
-  int apply(MethodNode method);
+  int apply(CodeModel original, CodeBuilder code);
 
   /** Replaces the whole method; {@code result} puts its result on the stack. */
-  static Change toAnswer(Consumer<GeneratorAdapter> result) {
-    return first(result.andThen(GeneratorAdapter::returnValue));
+  static Change toAnswer(Consumer<CodeBuilder> result) {
+    return (original, code) -> {
+      result.accept(code);
+      code.return_(TypeKind.from(original.parent().orElseThrow().methodTypeSymbol().returnType()));
+      return 1;
+    };
   }
 
   /** Makes the method return a constant. */
@@ -37,9 +40,10 @@ interface Change {
   }
 
   /** Runs additional code at the start of the method. */
-  static Change first(Consumer<GeneratorAdapter> added) {
-    return method -> {
-      method.instructions.insert(generate(method, added));
+  static Change first(Consumer<CodeBuilder> added) {
+    return (original, code) -> {
+      added.accept(code);
+      original.forEach(code);
       return 1;
     };
   }
@@ -50,72 +54,64 @@ interface Change {
   }
 
   /** Puts a boolean on the stack. */
-  static Consumer<GeneratorAdapter> constant(boolean value) {
-    return code -> code.push(value);
+  static Consumer<CodeBuilder> constant(boolean value) {
+    return code -> code.loadConstant(value ? 1 : 0);
   }
 
   /** Puts an enum constant on the stack. */
-  static Consumer<GeneratorAdapter> constant(String type, String name) {
-    Type owner = Bug.nameOf(type);
-    return code -> code.getStatic(owner, name, owner);
+  static Consumer<CodeBuilder> constant(String type, String name) {
+    ClassDesc owner = Bug.nameOf(type);
+    return code -> code.getstatic(owner, name, owner);
   }
 
   /** Replaces the result of each call of {@code callee}. */
-  static Change withCall(String callee, Consumer<GeneratorAdapter> result) {
+  static Change withCall(String callee, Consumer<CodeBuilder> result) {
     return replacing(
-        instruction -> instruction instanceof MethodInsnNode call && call.name.equals(callee),
+        each -> each instanceof InvokeInstruction call && call.name().equalsString(callee),
         (code, call) -> {
-          drop(code, (MethodInsnNode) call);
+          drop(code, (InvokeInstruction) call);
           result.accept(code);
         });
   }
 
-  private static void drop(GeneratorAdapter code, MethodInsnNode call) {
-    for (Type argument : List.of(Type.getArgumentTypes(call.desc)).reversed()) {
-      code.visitInsn(argument.getSize() == 2 ? Opcodes.POP2 : Opcodes.POP);
+  private static void drop(CodeBuilder code, InvokeInstruction call) {
+    for (ClassDesc argument : call.typeSymbol().parameterList().reversed()) {
+      if (TypeKind.from(argument).slotSize() == 2) {
+        code.pop2();
+      } else {
+        code.pop();
+      }
     }
-    if (call.getOpcode() != Opcodes.INVOKESTATIC) {
+    if (call.opcode() != Opcode.INVOKESTATIC) {
       code.pop();
     }
   }
 
   /** Removes the second operand of each sum of longs. */
   static Change withoutAdding() {
-    return replacing(
-        instruction -> instruction.getOpcode() == Opcodes.LADD, (code, sum) -> code.pop2());
+    return replacing(each -> each.opcode() == Opcode.LADD, (code, sum) -> code.pop2());
   }
 
   /** Replaces the condition of branches. */
-  static Change comparing(int wrong, int right) {
-    return method -> {
-      List<AbstractInsnNode> branches = find(method, branch -> branch.getOpcode() == right);
-      branches.forEach(branch -> ((JumpInsnNode) branch).setOpcode(wrong));
-      return branches.size();
-    };
+  static Change comparing(Opcode wrong, Opcode right) {
+    return replacing(
+        each -> each.opcode() == right,
+        (code, branch) -> code.branch(wrong, ((BranchInstruction) branch).target()));
   }
 
   private static Change replacing(
-      Predicate<AbstractInsnNode> isPlace,
-      BiConsumer<GeneratorAdapter, AbstractInsnNode> replacement) {
-    return method -> {
-      List<AbstractInsnNode> places = find(method, isPlace);
-      for (AbstractInsnNode place : places) {
-        method.instructions.insert(
-            place, generate(method, code -> replacement.accept(code, place)));
-        method.instructions.remove(place);
+      Predicate<Instruction> isPlace, BiConsumer<CodeBuilder, Instruction> replacement) {
+    return (original, code) -> {
+      int places = 0;
+      for (CodeElement element : original) {
+        if (element instanceof Instruction place && isPlace.test(place)) {
+          replacement.accept(code, place);
+          places++;
+        } else {
+          code.with(element);
+        }
       }
-      return places.size();
+      return places;
     };
-  }
-
-  private static List<AbstractInsnNode> find(
-      MethodNode method, Predicate<AbstractInsnNode> isPlace) {
-    return Stream.of(method.instructions.toArray()).filter(isPlace).toList();
-  }
-
-  private static InsnList generate(MethodNode method, Consumer<GeneratorAdapter> code) {
-    MethodNode generated = new MethodNode();
-    code.accept(new GeneratorAdapter(generated, method.access, method.name, method.desc));
-    return generated.instructions;
   }
 }
