@@ -1,14 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+// A tool that reports why Maven skipped tests. It prints one line for each reason, along with the
+// affected classes. `.ci/run` runs it from source in the root directory.
+
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -17,55 +11,45 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * A tool that reports why Maven skipped tests. It prints one line for each reason, along with the
- * affected classes. {@code .ci/run} runs it from source in the root directory.
+ * Maven always skips these tests, because {@code .ci/fabric} runs them once for each Fabric
+ * release.
  */
-public final class SkippedTests {
-  /**
-   * Maven always skips these tests, because {@code .ci/fabric} runs them once for each Fabric
-   * release.
-   */
-  private static final String INTEROPERABILITY = "dev.hearsay.bootstrap.interop.";
+static final String INTEROPERABILITY = "dev.hearsay.bootstrap.interop.";
 
-  private SkippedTests() {}
-
-  public static void main(String[] args)
-      throws IOException, ParserConfigurationException, SAXException {
-    DocumentBuilder xml = DocumentBuilderFactory.newInstance().newDocumentBuilder();
-    Map<String, SortedSet<String>> classesByReason = new TreeMap<>();
-    for (Path report : reports()) {
-      NodeList skipped = xml.parse(report.toFile()).getElementsByTagName("skipped");
-      for (int i = 0; i < skipped.getLength(); i++) {
-        Element skip = (Element) skipped.item(i);
-        String name = ((Element) skip.getParentNode()).getAttribute("classname");
-        if (!name.startsWith(INTEROPERABILITY)) {
-          classesByReason
-              .computeIfAbsent(reason(skip), reason -> new TreeSet<>())
-              .add(name.substring(name.lastIndexOf('.') + 1));
-        }
+void main() throws IOException, ParserConfigurationException, SAXException {
+  DocumentBuilder xml = DocumentBuilderFactory.newInstance().newDocumentBuilder();
+  Map<String, SortedSet<String>> classesByReason = new TreeMap<>();
+  for (Path report : reports()) {
+    NodeList skipped = xml.parse(report.toFile()).getElementsByTagName("skipped");
+    for (int i = 0; i < skipped.getLength(); i++) {
+      Element skip = (Element) skipped.item(i);
+      String name = ((Element) skip.getParentNode()).getAttribute("classname");
+      if (!name.startsWith(INTEROPERABILITY)) {
+        classesByReason
+            .computeIfAbsent(reason(skip), reason -> new TreeSet<>())
+            .add(name.substring(name.lastIndexOf('.') + 1));
       }
     }
-    classesByReason.forEach((reason, classes) ->
-        System.out.println("tests in " + String.join(", ", classes) + ": " + reason));
   }
+  classesByReason.forEach(
+      (reason, classes) -> IO.println("tests in " + String.join(", ", classes) + ": " + reason));
+}
 
-  private static List<Path> reports() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("."), 5)) {
-      return files.filter(file -> file.getFileName().toString().startsWith("TEST-")).toList();
-    }
+List<Path> reports() throws IOException {
+  try (Stream<Path> files = Files.walk(Path.of("."), 5)) {
+    return files.filter(file -> file.getFileName().toString().startsWith("TEST-")).toList();
   }
+}
 
-  /**
-   * Returns the reason for a skipped test. A JUnit condition puts the reason in the report's {@code
-   * message} attribute, whereas a failed assumption puts it in the stack trace.
-   */
-  private static String reason(Element skip) {
-    String text =
-        skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
-    return text.strip()
-        .lines()
-        .findFirst()
-        .orElse("no reason given")
-        .replaceFirst(".*Assumption failed: ", "");
-  }
+/**
+ * Returns the reason for a skipped test. A JUnit condition puts the reason in the report's {@code
+ * message} attribute, whereas a failed assumption puts it in the stack trace.
+ */
+String reason(Element skip) {
+  String text = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
+  return text.strip()
+      .lines()
+      .findFirst()
+      .orElse("no reason given")
+      .replaceFirst(".*Assumption failed: ", "");
 }
