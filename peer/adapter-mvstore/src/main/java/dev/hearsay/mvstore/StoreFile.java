@@ -111,7 +111,7 @@ final class StoreFile {
       opened.save();
       return opened;
     } catch (IOException | RuntimeException | Error failure) {
-      store.closeImmediately();
+      closeAfterFailure(store);
       throw failure;
     }
   }
@@ -281,8 +281,19 @@ final class StoreFile {
 
   /** Closes the file without saving anything. */
   void abandon() {
-    store.closeImmediately();
-    OPEN.remove(file);
+    try {
+      closeAfterFailure(store);
+    } finally {
+      OPEN.remove(file);
+    }
+  }
+
+  private static void closeAfterFailure(MVStore store) {
+    try {
+      store.closeImmediately();
+    } catch (MVStoreException secondFailure) {
+      // H2 throws despite its Javadoc. The first failure is the one that the operator must see.
+    }
   }
 
   /** Creates a file that only its owner can read, along with its directory. */
