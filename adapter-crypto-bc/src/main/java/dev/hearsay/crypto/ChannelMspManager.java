@@ -94,7 +94,7 @@ final class ChannelMspManager {
 
   /** Returns whether a member satisfies the channel's Readers policy. */
   boolean mayRead(Member member) {
-    return rules.mayRead(new MemberSigners(List.of(member), msps));
+    return rules.mayRead(new MemberSigners(List.of(member), msps, List.of()));
   }
 
   /**
@@ -110,7 +110,7 @@ final class ChannelMspManager {
    * invalid.
    */
   Signers signer(PeerIdentity identity) {
-    return new MemberSigners(member(identity).stream().toList(), msps);
+    return new MemberSigners(member(identity).stream().toList(), msps, List.of());
   }
 
   /** Returns the distinct members whose signatures are valid. */
@@ -157,7 +157,7 @@ final class ChannelMspManager {
 
     @Override
     public boolean isSatisfiedBy(List<Member> signers) {
-      return rules.mayOrder(new MemberSigners(signers, msps));
+      return rules.mayOrder(new MemberSigners(signers, msps, List.of()));
     }
   }
 
@@ -171,10 +171,6 @@ final class ChannelMspManager {
    */
   private record MemberSigners(List<Member> members, MspManager msps, List<SignedData> claimed)
       implements Signers {
-
-    MemberSigners(List<Member> members, MspManager msps) {
-      this(members, msps, List.of());
-    }
 
     @Override
     public Optional<String> unverifiable() {

@@ -74,7 +74,6 @@ public final class Msp {
       @Nullable List<MspPart> localFiles,
       ChannelLevel level,
       SignatureProvider provider,
-      Unsupported unsupported,
       BiFunction<Authorities, Revocations, MspAuthorities> caRules) {
     String where = "MSP " + configuration.mspId();
     if (configuration.mspId().isEmpty()) {
@@ -91,8 +90,7 @@ public final class Msp {
     var signatures = new CertificateSignatureVerifier(provider);
     var revocations = Revocations.parse(configuration.revocations(), localFiles, signatures);
     this.authorities = caRules.apply(configuration.authorities(), revocations);
-    MspAuthorities tls =
-        MspAuthorities.of(configuration.tlsAuthorities(), revocations, unsupported);
+    MspAuthorities tls = caRules.apply(configuration.tlsAuthorities(), revocations);
     this.crlProblems =
         revocations.problems(
             configuration.revocations(),
@@ -161,14 +159,9 @@ public final class Msp {
       ChannelLevel level,
       SignatureProvider provider,
       Unsupported unsupported) {
-    Msp msp =
-        new Msp(
-            configuration,
-            localFiles,
-            level,
-            provider,
-            unsupported,
-            (cas, revocations) -> MspAuthorities.of(cas, revocations, unsupported));
+    BiFunction<Authorities, Revocations, MspAuthorities> caRules =
+        (cas, revocations) -> MspAuthorities.of(cas, revocations, unsupported);
+    Msp msp = new Msp(configuration, localFiles, level, provider, caRules);
     msp.checkAdmins(configuration.admins(), unsupported);
     return msp;
   }
@@ -217,7 +210,6 @@ public final class Msp {
         files,
         ChannelLevel.V3_0,
         provider,
-        Unsupported.REFUSED,
         (cas, revocations) -> MspAuthorities.ofBundle(cas, revocations, clock));
   }
 
