@@ -10,8 +10,7 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +30,6 @@ final class Session {
   interface TlsHandshake {
     Socket run() throws IOException;
   }
-
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
 
   private @Nullable Thread dialer;
   private @Nullable ChannelSocket socket;
@@ -75,17 +71,12 @@ final class Session {
   }
 
   /** Ends the session without blocking, and returns the first reason that was given for its end. */
-  String end(String detail) {
-    lock.lock();
-    try {
-      if (endDetail == null) {
-        endDetail = FailureText.oneLine(detail);
-        changed.signal();
-      }
-      return endDetail;
-    } finally {
-      lock.unlock();
+  synchronized String end(String detail) {
+    if (endDetail == null) {
+      endDetail = FailureText.oneLine(detail);
+      notifyAll();
     }
+    return endDetail;
   }
 
   /** Ends the session because of a failure, which may itself be a result of an earlier end. */
@@ -103,14 +94,9 @@ final class Session {
     return endDetail != null;
   }
 
-  private void update(Runnable change) {
-    lock.lock();
-    try {
-      change.run();
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void update(Runnable change) {
+    change.run();
+    notifyAll();
   }
 
   /** Runs a task on a new virtual thread. The session ends if the task fails. */
@@ -139,16 +125,11 @@ final class Session {
   }
 
   /** Makes the end of the session interrupt the calling thread, until it calls {@link #attach}. */
-  void beginDial() throws IOException {
-    lock.lock();
-    try {
-      if (endDetail != null) {
-        throw new IOException(endDetail);
-      }
-      dialer = Thread.currentThread();
-    } finally {
-      lock.unlock();
+  synchronized void beginDial() throws IOException {
+    if (endDetail != null) {
+      throw new IOException(endDetail);
     }
+    dialer = Thread.currentThread();
   }
 
   /**
@@ -158,15 +139,12 @@ final class Session {
    */
   ChannelSocket attach(Connection connection) throws IOException {
     ChannelSocket attached = new ChannelSocket(connection.bytes());
-    lock.lock();
-    try {
+    synchronized (this) {
       dialer = null;
       if (endDetail == null) {
         socket = attached;
         return attached;
       }
-    } finally {
-      lock.unlock();
     }
     attached.close();
     throw new IOException("the session has ended");
@@ -194,8 +172,7 @@ final class Session {
     }
   }
 
-  private @Nullable ChannelSocket awaitEnd() {
-    lock.lock();
+  private synchronized @Nullable ChannelSocket awaitEnd() {
     try {
       while (endDetail == null) {
         long remaining = timeout.toNanos() - (System.nanoTime() - since.getAsLong());
@@ -205,7 +182,7 @@ final class Session {
                   ? FailureText.HANDSHAKE_TIMEOUT
                   : "timeout after " + timeout.toMillis() + " ms");
         } else {
-          changed.awaitNanos(remaining);
+          TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
       }
       if (dialer != null) {
@@ -213,8 +190,6 @@ final class Session {
       }
     } catch (InterruptedException e) {
       end(e);
-    } finally {
-      lock.unlock();
     }
     return socket;
   }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
@@ -17,8 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -61,7 +58,6 @@ public final class NameLookups implements AutoCloseable {
   private final Hosts hosts;
   private final ExecutorService threads;
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, CompletableFuture<InetAddress[]>> pending = new HashMap<>();
 
   /** The least recently used name comes first. */
@@ -102,7 +98,7 @@ public final class NameLookups implements AutoCloseable {
     } catch (UnknownHostException malformed) {
       return CompletableFuture.failedFuture(malformed);
     }
-    return locked(() -> Objects.requireNonNullElseGet(pending.get(host), () -> start(host)));
+    return joinOrStart(host);
   }
 
   /**
@@ -128,7 +124,11 @@ public final class NameLookups implements AutoCloseable {
         : Optional.empty();
   }
 
-  private CompletableFuture<InetAddress[]> start(String host) {
+  private synchronized CompletableFuture<InetAddress[]> joinOrStart(String host) {
+    CompletableFuture<InetAddress[]> running = pending.get(host);
+    if (running != null) {
+      return running;
+    }
     if (pending.size() == MAX_NAMES) {
       return CompletableFuture.failedFuture(
           new UnknownHostException(host + ": " + MAX_NAMES + " other DNS lookups are pending"));
@@ -150,24 +150,19 @@ public final class NameLookups implements AutoCloseable {
     }
   }
 
-  private void finish(String host, InetAddress... found) {
-    lock.lock();
-    try {
-      pending.remove(host);
-      if (found.length > 0) {
-        answers.put(host, Arrays.copyOf(found, Math.min(found.length, MAX_REMEMBERED_ADDRESSES)));
-      }
-      if (answers.size() > MAX_NAMES) {
-        answers.pollFirstEntry();
-      }
-    } finally {
-      lock.unlock();
+  private synchronized void finish(String host, InetAddress... found) {
+    pending.remove(host);
+    if (found.length > 0) {
+      answers.put(host, Arrays.copyOf(found, Math.min(found.length, MAX_REMEMBERED_ADDRESSES)));
+    }
+    if (answers.size() > MAX_NAMES) {
+      answers.pollFirstEntry();
     }
   }
 
   /** Returns the addresses that the host's last successful lookup found. */
-  public Optional<InetAddress[]> lastAnswer(String host) {
-    return locked(() -> Optional.ofNullable(answers.get(host)));
+  public synchronized Optional<InetAddress[]> lastAnswer(String host) {
+    return Optional.ofNullable(answers.get(host));
   }
 
   /** Waits for a host's current addresses, however long that takes. Returns none on failure. */
@@ -182,20 +177,15 @@ public final class NameLookups implements AutoCloseable {
     }
   }
 
-  private <T> T locked(Supplier<T> action) {
-    lock.lock();
-    try {
-      return action.get();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized List<CompletableFuture<InetAddress[]>> pendingLookups() {
+    return List.copyOf(pending.values());
   }
 
   /** Refuses new lookups, and fails the pending ones. The JDK cannot stop their threads. */
   @Override
   public void close() {
     threads.shutdownNow();
-    locked(() -> List.copyOf(pending.values()))
+    pendingLookups()
         .forEach(lookup -> lookup.completeExceptionally(new UnknownHostException("closed")));
   }
 }

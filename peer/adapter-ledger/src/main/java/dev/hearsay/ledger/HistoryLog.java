@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +46,6 @@ final class HistoryLog implements AutoCloseable {
   private final Path file;
   private final Path auditFile;
   private final DiskReserve reserve;
-  private final Lock writing = new ReentrantLock();
 
   /** The open file, or null if there are no blocks yet. */
   private volatile @Nullable Run run;
@@ -223,23 +220,18 @@ final class HistoryLog implements AutoCloseable {
     return audit(end, number, block, /* isDurable= */ true);
   }
 
-  private boolean audit(long end, long number, Bytes record, boolean isDurable) {
-    writing.lock();
-    try {
-      Run current = run;
-      if (current == null
-          || BlockNumbers.isBelow(number, firstBelow(end))
-          || !BlockNumbers.isBelow(number, firstVerified(end))) {
-        return false;
-      }
-      current.audit().appendLater(keyOf(number), record);
-      if (isDurable || number == 0) {
-        current.audit().force();
-      }
-      return true;
-    } finally {
-      writing.unlock();
+  private synchronized boolean audit(long end, long number, Bytes record, boolean isDurable) {
+    Run current = run;
+    if (current == null
+        || BlockNumbers.isBelow(number, firstBelow(end))
+        || !BlockNumbers.isBelow(number, firstVerified(end))) {
+      return false;
     }
+    current.audit().appendLater(keyOf(number), record);
+    if (isDurable || number == 0) {
+      current.audit().force();
+    }
+    return true;
   }
 
   /**
@@ -247,30 +239,25 @@ final class HistoryLog implements AutoCloseable {
    *
    * @param end the number of the first block in the block log
    */
-  boolean prepend(long end, long number, Bytes block) {
-    writing.lock();
-    try {
-      if (unopened != null && !closed) {
-        unopened.run();
-      }
-      long first = firstBelow(end);
-      if (closed || first == 0 || number != first - 1) {
-        return false;
-      }
-      if (unflushedBytes == 0 && number != 0) {
-        reserve.require(file);
-      }
-      BlockLog log = runEndingAt(end).log();
-      log.appendLater(keyOf(number), block);
-      unflushedBytes += block.length();
-      if (number == 0 || unflushedBytes >= FLUSH_BYTES) {
-        unflushedBytes = 0;
-        log.force();
-      }
-      return true;
-    } finally {
-      writing.unlock();
+  synchronized boolean prepend(long end, long number, Bytes block) {
+    if (unopened != null && !closed) {
+      unopened.run();
     }
+    long first = firstBelow(end);
+    if (closed || first == 0 || number != first - 1) {
+      return false;
+    }
+    if (unflushedBytes == 0 && number != 0) {
+      reserve.require(file);
+    }
+    BlockLog log = runEndingAt(end).log();
+    log.appendLater(keyOf(number), block);
+    unflushedBytes += block.length();
+    if (number == 0 || unflushedBytes >= FLUSH_BYTES) {
+      unflushedBytes = 0;
+      log.force();
+    }
+    return true;
   }
 
   private Run runEndingAt(long end) {
@@ -301,15 +288,12 @@ final class HistoryLog implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    writing.lock();
+  public synchronized void close() {
     try {
       closed = true;
       closeFile();
     } catch (UncheckedIOException failure) {
       LOG.warn("some backfilled blocks will be fetched again: {}", failure.getMessage());
-    } finally {
-      writing.unlock();
     }
   }
 }

@@ -7,7 +7,6 @@ import dev.hearsay.domain.port.TransientStore.Purge;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ final class WaitingBlocks {
   private final Deque<WaitingBlock> blocks = new ArrayDeque<>();
 
   /** Held by the thread that drains the queue. */
-  private final ReentrantLock taking = new ReentrantLock();
+  private final Object taking = new Object();
 
   private long bytes;
 
@@ -76,8 +75,7 @@ final class WaitingBlocks {
    * succeed, so the block is removed.
    */
   void forEach(Consumer<WaitingBlock> action) {
-    taking.lock();
-    try {
+    synchronized (taking) {
       for (WaitingBlock next = first(); next != null; next = first()) {
         try {
           action.accept(next);
@@ -87,8 +85,6 @@ final class WaitingBlocks {
         }
         remove(next);
       }
-    } finally {
-      taking.unlock();
     }
   }
 

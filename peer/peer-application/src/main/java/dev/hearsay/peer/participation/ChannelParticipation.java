@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +49,6 @@ public final class ChannelParticipation {
   private final ParticipationStore store;
   private final JoinBlockSource directory;
   private final Consumer<ChannelId> precondition;
-  private final Lock lock = new ReentrantLock();
 
   /**
    * The blocks with which the node could not join, and the reasons. A block is tried again only
@@ -87,20 +83,18 @@ public final class ChannelParticipation {
    *
    * @throws SetupException if the channel cannot be joined or the command cannot be stored
    */
-  public JoinOutcome join(ChannelHost node, JoinBlock block) {
-    return locked(() -> {
-      Optional<ChannelInfo> active = activeChannel(node, block.channel());
-      if (active.isPresent() && !isNeeded(node, block)) {
-        confirm(node, active.get().start(), block);
-        return JoinOutcome.ALREADY_JOINED;
-      }
-      // Join before recording, so that a crash cannot leave an unusable block in the store.
-      start(node, block, () -> store.recordJoin(block));
-      reportedAsLeft.remove(block.channel());
-      return activeChannel(node, block.channel()).isPresent()
-          ? JoinOutcome.JOINED
-          : JoinOutcome.AWAITING_ADMISSION;
-    });
+  public synchronized JoinOutcome join(ChannelHost node, JoinBlock block) {
+    Optional<ChannelInfo> active = activeChannel(node, block.channel());
+    if (active.isPresent() && !isNeeded(node, block)) {
+      confirm(node, active.get().start(), block);
+      return JoinOutcome.ALREADY_JOINED;
+    }
+    // Join before recording, so that a crash cannot leave an unusable block in the store.
+    start(node, block, () -> store.recordJoin(block));
+    reportedAsLeft.remove(block.channel());
+    return activeChannel(node, block.channel()).isPresent()
+        ? JoinOutcome.JOINED
+        : JoinOutcome.AWAITING_ADMISSION;
   }
 
   private static Optional<ChannelInfo> activeChannel(ChannelHost node, ChannelId channel) {
@@ -126,22 +120,20 @@ public final class ChannelParticipation {
    * @return false if the node had already left the channel
    * @throws SetupException if the node has never joined the channel or the command cannot be stored
    */
-  public boolean leave(ChannelHost node, ChannelId channel) {
-    return locked(() -> {
-      LastCommand last = store.lastCommand(channel);
-      boolean isKnown = last == LastCommand.JOIN || node.find(channel).isPresent();
-      if (!isKnown && last == LastCommand.NONE) {
-        throw new SetupException(
-            "the node has not joined channel '%s'; 'hearsay channels' lists its channels"
-                .formatted(channel));
-      }
-      if (isKnown) {
-        store.recordLeave(channel);
-        node.leave(channel);
-        failures.clear(); // A channel that exceeded a limit may fit now.
-      }
-      return isKnown;
-    });
+  public synchronized boolean leave(ChannelHost node, ChannelId channel) {
+    LastCommand last = store.lastCommand(channel);
+    boolean isKnown = last == LastCommand.JOIN || node.find(channel).isPresent();
+    if (!isKnown && last == LastCommand.NONE) {
+      throw new SetupException(
+          "the node has not joined channel '%s'; 'hearsay channels' lists its channels"
+              .formatted(channel));
+    }
+    if (isKnown) {
+      store.recordLeave(channel);
+      node.leave(channel);
+      failures.clear(); // A channel that exceeded a limit may fit now.
+    }
+    return isKnown;
   }
 
   /**
@@ -172,20 +164,18 @@ public final class ChannelParticipation {
    * Returns the blocks with which a node starts: the configured ones, except for the channels that
    * were left. A configured block is replaced if an operator has joined with a newer one.
    */
-  public List<JoinBlock> atStartup(List<? extends JoinBlock> configured) {
-    return locked(() -> {
-      Map<ChannelId, List<JoinBlock>> stored = byChannel(store.scan().blocks());
-      List<JoinBlock> blocks = new ArrayList<>();
-      for (JoinBlock block : configured) {
-        List<JoinBlock> candidates = new ArrayList<>(List.of(block));
-        candidates.addAll(stored.getOrDefault(block.channel(), List.of()));
-        candidates.sort(NEWEST_FIRST);
-        if (!wasLeft(block)) {
-          blocks.add(candidates.getFirst());
-        }
+  public synchronized List<JoinBlock> atStartup(List<? extends JoinBlock> configured) {
+    Map<ChannelId, List<JoinBlock>> stored = byChannel(store.scan().blocks());
+    List<JoinBlock> blocks = new ArrayList<>();
+    for (JoinBlock block : configured) {
+      List<JoinBlock> candidates = new ArrayList<>(List.of(block));
+      candidates.addAll(stored.getOrDefault(block.channel(), List.of()));
+      candidates.sort(NEWEST_FIRST);
+      if (!wasLeft(block)) {
+        blocks.add(candidates.getFirst());
       }
-      return blocks;
-    });
+    }
+    return blocks;
   }
 
   /**
@@ -194,25 +184,23 @@ public final class ChannelParticipation {
    *
    * @return one line for each block or file that currently cannot be used
    */
-  public List<String> joinAvailable(ChannelHost node) {
-    return locked(() -> {
-      List<JoinBlock> blocks = new ArrayList<>();
-      Set<String> problems = new LinkedHashSet<>();
-      for (JoinBlockSource source : List.of(directory, store)) {
-        JoinBlockSource.Contents contents = source.scan();
-        blocks.addAll(contents.blocks());
-        problems.addAll(contents.problems());
-      }
-      retainFailuresOf(blocks);
-      byChannel(blocks).values().forEach(candidates -> joinWithOneOf(node, candidates));
-      for (JoinBlock block : blocks) {
-        Optional.ofNullable(failures.get(block))
-            .or(() -> conflict(node, block))
-            .ifPresent(problems::add);
-      }
-      report(problems);
-      return problems.stream().map(PrintableText::of).toList();
-    });
+  public synchronized List<String> joinAvailable(ChannelHost node) {
+    List<JoinBlock> blocks = new ArrayList<>();
+    Set<String> problems = new LinkedHashSet<>();
+    for (JoinBlockSource source : List.of(directory, store)) {
+      JoinBlockSource.Contents contents = source.scan();
+      blocks.addAll(contents.blocks());
+      problems.addAll(contents.problems());
+    }
+    retainFailuresOf(blocks);
+    byChannel(blocks).values().forEach(candidates -> joinWithOneOf(node, candidates));
+    for (JoinBlock block : blocks) {
+      Optional.ofNullable(failures.get(block))
+          .or(() -> conflict(node, block))
+          .ifPresent(problems::add);
+    }
+    report(problems);
+    return problems.stream().map(PrintableText::of).toList();
   }
 
   private void retainFailuresOf(List<JoinBlock> blocks) {
@@ -294,14 +282,5 @@ public final class ChannelParticipation {
       }
     }
     reported = problems;
-  }
-
-  private <T> T locked(Supplier<T> action) {
-    lock.lock();
-    try {
-      return action.get();
-    } finally {
-      lock.unlock();
-    }
   }
 }

@@ -24,8 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +43,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
   private final LedgerPublisher publisher;
 
   /** Makes the changes to the channels run one at a time. */
-  private final Lock lock = new ReentrantLock();
+  private final Object lock = new Object();
 
   private final Closer closer = new Closer();
 
@@ -179,11 +177,8 @@ public final class FullNode implements ChannelHost, AutoCloseable {
   }
 
   private void locked(Runnable change) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       change.run();
-    } finally {
-      lock.unlock();
     }
   }
 }
