@@ -250,7 +250,7 @@ final class DeliverCall implements DeliverStream.Reader {
     FailureText.tlsFailure(status.getCause())
         .ifPresent(cause -> listener.report(target -> target.tlsFailed(delivery, cause)));
     if (StatusText.isMessageTooLarge(status)) {
-      String limit = " (the limit is peer.maxRecvMsgSize, or 25% of the heap if that is less)";
+      String limit = " (the limit is the maximum receive size, or 25% of the heap if that is less)";
       endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status) + limit);
     } else if (mayBeStale) {
       mayBeStale = false;

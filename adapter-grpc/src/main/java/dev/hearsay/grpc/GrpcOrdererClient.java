@@ -125,7 +125,7 @@ public final class GrpcOrdererClient implements OrdererClient {
     Bytes signed = DeliverCodec.encode(request, sender, clock.instant(), Bytes.wrap(nonce));
     if (signed.length() > connections.channels().sizes().send()) {
       throw new IllegalArgumentException(
-          "the request has " + signed.length() + " bytes, which exceeds peer.maxSendMsgSize");
+          "the request has " + signed.length() + " bytes, which exceeds the maximum send size");
     }
     return signed;
   }

@@ -187,7 +187,7 @@ class GrpcOrdererClientTest {
     Ended end = endOf(client, orderer.orderer());
 
     assertThat(end.cause()).isEqualTo(DeliveryEnd.BLOCK_TOO_LARGE);
-    assertThat(end.detail()).contains("peer.maxRecvMsgSize", "heap");
+    assertThat(end.detail()).contains("maximum receive size", "heap");
   }
 
   @Test
@@ -202,7 +202,7 @@ class GrpcOrdererClientTest {
     TestOrderer orderer = orderers.start();
     orderer.refuse(DeliveryEnd.FORBIDDEN);
 
-    assertThat(endOf(client, orderer.orderer()).detail()).contains("peer.maxSendMsgSize");
+    assertThat(endOf(client, orderer.orderer()).detail()).contains("maximum send size");
     assertThat(orderer.acceptedConnections()).isZero();
   }
 

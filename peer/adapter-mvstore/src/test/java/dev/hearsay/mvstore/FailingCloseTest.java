@@ -12,12 +12,14 @@ import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.disk.FilePathDisk;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store on a disk that reports an error when a file is closed, as a network disk can. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a file name cannot contain a colon")
+@EnabledOnOs(
+    value = {OS.LINUX, OS.MAC},
+    disabledReason = "on Windows, a file name cannot contain a colon")
 final class FailingCloseTest {
   private static final long MAX_BYTES = 1 << 20;
 

@@ -84,7 +84,7 @@ class ChannelStatusTest extends NodeFixture {
             .atMost(TIMEOUT)
             .untilAsserted(() ->
                 assertThat(leader.channels())
-                    .containsPattern("no blocks from orderers: .* 10000.*peer.maxRecvMsgSize"));
+                    .containsPattern("no blocks from orderers: .* 10000.*maximum receive size"));
       }
 
       folder.with("peer.maxRecvMsgSize", "30000");
