@@ -4,7 +4,6 @@ package dev.hearsay.pkcs11;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.File;
@@ -80,6 +79,7 @@ final class NativeCryptoki implements Cryptoki {
 
   private final String name;
   private @Nullable MemorySegment functions;
+  private @Nullable MethodHandle downcall;
 
   /**
    * Creates an instance. The library is not loaded until the first call, because loading runs the
@@ -111,7 +111,7 @@ final class NativeCryptoki implements Cryptoki {
       MemorySegment library = callLoader("dlopen", arena.allocateFrom(name), RTLD_NOW);
       MemorySegment getList = callLoader("dlsym", library, arena.allocateFrom("C_GetFunctionList"));
       MemorySegment list = arena.allocate(ADDRESS);
-      invoke(JAVA_LONG, getList, list);
+      invoke(getList, list);
       if (list.get(ADDRESS, 0).equals(NULL)) {
         throw new UnsatisfiedLinkError("C_GetFunctionList returned no functions");
       }
@@ -119,7 +119,7 @@ final class NativeCryptoki implements Cryptoki {
     } catch (LinkageError | IllegalCallerException e) {
       throw TokenException.permanent(
           "the library " + name + " cannot be loaded: " + e.getMessage(),
-          "specify the HSM's PKCS #11 library, and install its dependencies",
+          "specify the HSM's PKCS #11 library by its path, and install its dependencies",
           e);
     }
   }
@@ -128,30 +128,38 @@ final class NativeCryptoki implements Cryptoki {
    * Calls the system's dynamic loader. {@link SymbolLookup#libraryLookup} would not say why it
    * fails, such as which dependency is missing.
    */
-  private static MemorySegment callLoader(String function, Object... arguments) {
+  private MemorySegment callLoader(String function, Object... arguments) {
     SymbolLookup system = Linker.nativeLinker().defaultLookup();
     MemorySegment dlerror = system.findOrThrow("dlerror");
     // The JVM may use the loader to link the first call, which would erase the error.
-    invoke(ADDRESS, dlerror);
-    var result = (MemorySegment) invoke(ADDRESS, system.findOrThrow(function), arguments);
-    if (result.equals(NULL)) {
-      var error = (MemorySegment) invoke(ADDRESS, dlerror);
+    invoke(dlerror);
+    long result = invoke(system.findOrThrow(function), arguments);
+    if (result == 0) {
+      long error = invoke(dlerror);
       throw new UnsatisfiedLinkError(
-          error.equals(NULL)
+          error == 0
               ? function + " failed"
-              : error.reinterpret(Long.MAX_VALUE).getString(0));
+              : MemorySegment.ofAddress(error).reinterpret(Long.MAX_VALUE).getString(0));
     }
-    return result;
+    return MemorySegment.ofAddress(result);
   }
 
-  /** Calls a C function whose parameters have the types of the arguments. */
-  private static Object invoke(MemoryLayout result, MemorySegment function, Object... arguments) {
-    MemoryLayout[] parameters =
-        Arrays.stream(arguments).map(NativeCryptoki::layoutOf).toArray(MemoryLayout[]::new);
-    MethodHandle handle =
-        Linker.nativeLinker().downcallHandle(function, FunctionDescriptor.of(result, parameters));
+  /**
+   * Calls a C function with at most five numbers and pointers. On the supported platforms, each of
+   * them takes one 64-bit register, and a function ignores the registers that it does not need. One
+   * method handle therefore serves all functions, which saves the time to link each of them.
+   */
+  private long invoke(MemorySegment function, Object... arguments) {
+    long[] words = new long[5];
+    for (int i = 0; i < arguments.length; i++) {
+      words[i] =
+          arguments[i] instanceof MemorySegment pointer
+              ? pointer.address()
+              : ((Number) arguments[i]).longValue();
+    }
     try {
-      return handle.invokeWithArguments(arguments);
+      return (long)
+          downcall().invokeExact(function, words[0], words[1], words[2], words[3], words[4]);
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable checked) {
@@ -159,13 +167,14 @@ final class NativeCryptoki implements Cryptoki {
     }
   }
 
-  private static MemoryLayout layoutOf(Object argument) {
-    return switch (argument) {
-      case Byte _ -> JAVA_BYTE;
-      case Integer _ -> JAVA_INT;
-      case Long _ -> JAVA_LONG;
-      default -> ADDRESS;
-    };
+  private synchronized MethodHandle downcall() {
+    if (downcall == null) {
+      MemoryLayout word = JAVA_LONG;
+      downcall =
+          Linker.nativeLinker()
+              .downcallHandle(FunctionDescriptor.of(word, word, word, word, word, word));
+    }
+    return downcall;
   }
 
   /** Calls a function, and returns false if the result code equals {@code tolerated}. */
@@ -185,7 +194,7 @@ final class NativeCryptoki implements Cryptoki {
   private void call(Call call, Object... arguments) throws CryptokiException {
     // The list contains a version field followed by one pointer per function.
     MemorySegment function = functions().getAtIndex(ADDRESS, 1L + call.position);
-    long answer = (long) invoke(JAVA_LONG, function, arguments);
+    long answer = invoke(function, arguments);
     if (answer != CryptokiException.OK) {
       throw new CryptokiException(call.title, answer);
     }
