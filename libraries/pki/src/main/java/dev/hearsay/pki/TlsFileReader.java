@@ -125,19 +125,15 @@ public final class TlsFileReader {
             "convert it with 'openssl x509 -in FILE -out NEWFILE'",
             e);
       }
-      throw hasUnknownCurve(e)
+      throw String.valueOf(e.getMessage()).contains("named curve")
           ? unsupportedKey(file, "on a curve")
           : unusable(file, "is not a PEM certificate", "provide PEM certificates", e);
     }
   }
 
-  private static boolean hasUnknownCurve(CertificateException failure) {
-    return String.valueOf(failure.getMessage()).contains("named curve");
-  }
-
   /**
-   * Parses CA certificates, each of which may be PEM- or DER-encoded. A CA on a curve that the JDK
-   * does not know is omitted, so that a channel's other CAs remain usable.
+   * Parses CA certificates, each of which may be PEM- or DER-encoded. A certificate whose key or
+   * fields the JDK cannot read is omitted, so that a channel's other CAs remain usable.
    *
    * @throws IllegalArgumentException if one of them is not a certificate, or if all are omitted
    */
@@ -152,7 +148,7 @@ public final class TlsFileReader {
         }
         parsed.addAll(found);
       } catch (CertificateException e) {
-        if (!hasUnknownCurve(e)) {
+        if (PemFile.blocks(certificate).stream().allMatch(pem -> isPkcs7OrSeveral(pem.content()))) {
           throw new IllegalArgumentException("not a TLS certificate: " + certificate, e);
         }
         omitted = e;

@@ -61,6 +61,20 @@ class TlsFileReaderTest {
   }
 
   @Test
+  void caWithAKeyThatTheJdkCannotParseDoesNotHideTheOtherCas() throws IOException {
+    Bytes known = Bytes.wrap(Files.readAllBytes(authority.root()));
+    Path edwards = new TestAuthority(folder, "edwards", KeyType.ED25519).root();
+    String der =
+        PemBlock.first(Bytes.wrap(Files.readAllBytes(edwards))).orElseThrow().content().toHex();
+    // Declares the key of 32 bytes to be an Ed448 key.
+    byte[] changed = Bytes.hex(der.replace("2b6570032100", "2b6571032100")).toArray();
+    Bytes unreadable = PemBlock.encode(PemBlock.CERTIFICATE, changed);
+
+    assertThat(TlsFileReader.authorities(List.of(unreadable, known)))
+        .isEqualTo(TlsFileReader.authorities(List.of(known)));
+  }
+
+  @Test
   void missingKeyIsReported() {
     Path missing = folder.resolve("missing.key");
 
