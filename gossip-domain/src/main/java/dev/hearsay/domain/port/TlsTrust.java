@@ -30,8 +30,8 @@ public interface TlsTrust {
    * next link. If the list is empty, no server is trusted.
    *
    * @param certificates the root and intermediate certificates, in PEM or DER format
-   * @throws IllegalArgumentException if a certificate cannot be parsed, in which case nothing is
-   *     replaced
+   * @throws IllegalArgumentException if an element is not a certificate, in which case nothing is
+   *     replaced. An adapter may ignore a certificate whose algorithm it does not support
    */
   void replaceTrusted(List<Bytes> certificates);
 
