@@ -202,8 +202,7 @@ final class MspAuthorities {
     return certificates.stream()
         .filter(named::equalsExceptSignature)
         .findFirst()
-        .map(
-            ca -> chains.verify(ca) instanceof ChainVerifier.Valid(var chain) ? chain : List.of(ca))
+        .map(ca -> chains.verify(ca) instanceof ChainVerifier.Valid(var path) ? path : List.of(ca))
         .map(chain -> certifiersIdentifier(chain, hash))
         .orElseThrow(() ->
             part.unusable(

@@ -120,8 +120,12 @@ final class PolicyReader {
   }
 
   private static boolean hasNegativeCount(SignaturePolicy rule) {
-    return rule.getNOutOf().getN() < 0
-        || rule.getNOutOf().getRulesList().stream().anyMatch(PolicyReader::hasNegativeCount);
+    boolean found = rule.getNOutOf().getN() < 0;
+    // A stream for each rule would allocate more than the parser's budget allows.
+    for (int i = 0; !found && i < rule.getNOutOf().getRulesCount(); i++) {
+      found = hasNegativeCount(rule.getNOutOf().getRules(i));
+    }
+    return found;
   }
 
   /** Fabric loads a policy with an unknown rule, so it must not make the configuration unusable. */
