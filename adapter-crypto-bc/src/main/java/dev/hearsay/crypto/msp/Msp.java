@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -439,14 +440,18 @@ public final class Msp {
           "it has neither administrators nor an admin role",
           "add a certificate to admincerts, or enable NodeOUs with an AdminOUIdentifier");
     }
+    Predicate<MspPart> isPowerless =
+        admin -> Certificate.parsePem(admin.content()).filter(this::isUnsupported).isPresent();
     listed.stream()
-        .filter(admin -> unsupported == Unsupported.REFUSED || !isUnsupported(admin.content()))
+        .filter(admin -> unsupported == Unsupported.REFUSED || !isPowerless.test(admin))
         .forEach(this::checkAdmin);
   }
 
-  private boolean isUnsupported(Bytes pem) {
-    return unsupportedAlgorithmAbove(pem).isPresent()
-        || Certificate.parsePem(pem).filter(own -> !provider.supports(own.publicKey())).isPresent();
+  /** Returns whether an unsupported algorithm is all that is known to be wrong with a chain. */
+  private boolean isUnsupported(Certificate certificate) {
+    return authorities.verifyChain(certificate) instanceof ChainVerifier.Invalid invalid
+        ? invalid.unsupported()
+        : !provider.supports(certificate.publicKey());
   }
 
   /**

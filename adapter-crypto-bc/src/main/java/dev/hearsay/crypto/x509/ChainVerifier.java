@@ -103,12 +103,8 @@ public final class ChainVerifier {
    *     reason then names
    * @param reason a one-line explanation for logs
    */
-  public record Invalid(boolean issuerKnown, boolean unsupported, String reason) implements Result {
-
-    Invalid(boolean issuerKnown, String reason) {
-      this(issuerKnown, /* unsupported= */ false, reason);
-    }
-  }
+  public record Invalid(boolean issuerKnown, boolean unsupported, String reason)
+      implements Result {}
 
   /**
    * Verifies the chain of {@code certificate}. A root is its own chain. If Fabric's name
@@ -212,7 +208,7 @@ public final class ChainVerifier {
     Result run(Certificate leaf) {
       Optional<String> problem = problemOf(leaf, time);
       if (problem.isPresent()) {
-        return new Invalid(true, problem.get());
+        return new Invalid(true, false, problem.get());
       }
       boolean isRoot = roots.contains(leaf);
       if (!isRoot || rules instanceof BundleRules) { // A bundle may list a leaf next to its CA.
@@ -226,12 +222,12 @@ public final class ChainVerifier {
       }
       chains.sort(Comparator.comparing(ChainVerifier::firstExpiration).reversed());
       return switch (rules instanceof MspRules ? chains.size() : Math.min(chains.size(), 1)) {
-        case 0 -> new Invalid(issuerKnown, reason.isEmpty() ? unknownIssuer(leaf) : reason);
+        case 0 -> new Invalid(issuerKnown, false, reason.isEmpty() ? unknownIssuer(leaf) : reason);
         case 1 ->
             problemWithCommonName(chains.getFirst())
-                .<Result>map(found -> new Invalid(true, found))
+                .<Result>map(found -> new Invalid(true, false, found))
                 .orElseGet(() -> new Valid(chains.getFirst()));
-        default -> new Invalid(true, "it has " + chains.size() + " chains instead of one");
+        default -> new Invalid(true, false, "it has " + chains.size() + " chains instead of one");
       };
     }
 
