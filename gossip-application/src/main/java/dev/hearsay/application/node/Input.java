@@ -307,7 +307,7 @@ public sealed interface Input {
       }
     }
 
-    /** Reports that the node gets a channel's blocks from an orderer. */
+    /** Reports that the node has received one of a channel's blocks from an orderer. */
     record OrdererDelivers(ChannelId channel) implements OfPeer {}
 
     /**

@@ -320,8 +320,8 @@ final class NodeComponents {
       PushGossip push) {
     Comm.Resolver resolver = setup.ports().comm().resolver().orElse(name -> List.of());
     var offload = setup.environment().offload();
-    boolean splitsBlocks =
-        setup.settings().features().extendsBlocks() && push.strategy().splitsLargeBlocks();
+    boolean extendsBlocks = setup.settings().features().extendsBlocks();
+    boolean splitsBlocks = extendsBlocks && push.strategy().splitsLargeBlocks();
     return new Discovery(
         new DiscoveryContext(
             setup.self(),
@@ -335,7 +335,8 @@ final class NodeComponents {
                 offload.submit(
                     new Comm.Resolver.Lookup(name),
                     () -> new Input.Resolved(name, resolver.addressesOf(name))),
-            splitsBlocks ? HeartbeatFlags.SPLITS_BLOCKS : 0),
+            (splitsBlocks ? HeartbeatFlags.SPLITS_BLOCKS : 0)
+                | (extendsBlocks ? HeartbeatFlags.ACCEPTS_NOTICES : 0)),
         setup.created());
   }
 

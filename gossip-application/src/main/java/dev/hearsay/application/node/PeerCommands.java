@@ -35,7 +35,7 @@ final class PeerCommands {
 
   void handle(long ticket, Command.OfPeer command, Now now) {
     switch (command) {
-      case Command.OrdererDelivers(var channel) -> ordererDelivers(ticket, channel);
+      case Command.OrdererDelivers(var channel) -> ordererDelivers(ticket, channel, now);
       case Command.StandBy _ -> standBy(ticket);
       case Command.WatchLeader(var channel, var leader) -> leaders.watch(ticket, channel, leader);
       case Command.InspectSupply block -> outputs.reply(ticket, supplyOf(block, now));
@@ -49,8 +49,8 @@ final class PeerCommands {
     outputs.done(ticket);
   }
 
-  private void ordererDelivers(long ticket, ChannelId channel) {
-    channels.suppliedLocally(channel);
+  private void ordererDelivers(long ticket, ChannelId channel, Now now) {
+    channels.suppliedLocally(channel, now);
     outputs.done(ticket);
   }
 

@@ -43,6 +43,11 @@ public interface BlockPeers {
     return List.of();
   }
 
+  /** Returns the peers in the local organization that understand a fetcher's notices. */
+  default List<Reachable> acceptingNotices() {
+    return List.of();
+  }
+
   /**
    * Returns the unsigned ledger height that a peer claims, or 0 if its StateInfo is unknown. The
    * claim may come from a newer StateInfo on which the crypto adapter has failed.

@@ -6,6 +6,7 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -160,6 +161,13 @@ final class ChannelPeers implements BlockPeers {
   @Override
   public List<Reachable> inTree() {
     return participants().inTree();
+  }
+
+  @Override
+  public List<Reachable> acceptingNotices() {
+    return ofOwnOrg().stream()
+        .filter(peer -> node.signals(peer.pkiId(), HeartbeatFlags.ACCEPTS_NOTICES))
+        .toList();
   }
 
   @Override

@@ -288,8 +288,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /** Records that this node gets a channel's blocks from an orderer. */
-  public void suppliedLocally(ChannelId channel) {
-    blocksOf(channel).ifPresent(ChannelBlocks::suppliedLocally);
+  public void suppliedLocally(ChannelId channel, Now now) {
+    blocksOf(channel).ifPresent(blocks -> blocks.suppliedLocally(now));
   }
 
   /** Returns the missing block behind which a channel's subscribers have run out of room. */

@@ -31,13 +31,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds three mechanisms to one channel's block gossip:
+ * Adds four mechanisms to one channel's block gossip:
  *
  * <ul>
  *   <li>{@link BlockParts} splits a large block at the node where it enters the prefix tree, and
  *       reassembles it at the other nodes.
  *   <li>{@link BlockCompression} shrinks the blocks that go to other Hearsay nodes.
  *   <li>{@link LazyPush} requests a block that the prefix tree has failed to deliver.
+ *   <li>{@link SourceNotices} lets one node fetch from other organizations for its peers.
  * </ul>
  *
  * <p>The mechanisms do not know each other, so this class also holds the rules between them. Owned
@@ -52,6 +53,7 @@ public final class HearsayBlockExtension implements BlockExtension {
   private final CompressionQueue compression;
   private final BlockParts parts;
   private final LazyPush lazyPush;
+  private final SourceNotices notices;
 
   /** Returns the factory for one node, whose channels share the memory for parts. */
   public static BlockExtensionFactory factory(
@@ -73,6 +75,7 @@ public final class HearsayBlockExtension implements BlockExtension {
     this.partPeers = partPeers;
     this.compression = compression;
     this.lazyPush = new LazyPush(context, host.fetcher());
+    this.notices = new SourceNotices(context, host.fetcher(), partPeers.self());
     this.parts =
         new BlockParts(
             context.channel(),
@@ -155,6 +158,16 @@ public final class HearsayBlockExtension implements BlockExtension {
     lazyPush.disconnected(peer, now);
   }
 
+  @Override
+  public void sendNotice(long number, Now now) {
+    notices.send(number, now);
+  }
+
+  @Override
+  public void answerNotice(PkiId author, Now now) {
+    notices.answer(author, now);
+  }
+
   // ---- the format of blocks
 
   @Override
@@ -189,11 +202,11 @@ public final class HearsayBlockExtension implements BlockExtension {
     return parts;
   }
 
-  /** Parts and lazy push both travel as pull messages, which every codec can encode. */
+  /** Parts, notices and lazy push all travel as pull messages, which every codec can encode. */
   @Override
   public boolean receive(ReceivedMessage message, Now now) {
     if (!BlockParts.isPartMessage(message.signed().message())) {
-      return lazyPush.receive(message, now);
+      return notices.receive(message, now) || lazyPush.receive(message, now);
     }
     parts.receive(message, now);
     return true;

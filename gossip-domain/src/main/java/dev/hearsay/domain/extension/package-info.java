@@ -2,8 +2,9 @@
 
 /**
  * Attaches Hearsay's additions to a channel's block gossip: {@link dev.hearsay.domain.parts},
- * {@link dev.hearsay.domain.compression} and {@link dev.hearsay.domain.lazypush}. Channel state and
- * the block packages know only the {@code BlockExtension} interface.
+ * {@link dev.hearsay.domain.compression}, {@link dev.hearsay.domain.lazypush} and {@code
+ * SourceNotices}. Channel state and the block packages know only the {@code BlockExtension}
+ * interface.
  */
 @InternalApi
 @NullMarked

@@ -24,6 +24,9 @@ public final class HeartbeatFlags {
   /** The node understands the messages that keep parts away from a member that is far behind. */
   public static final long ACCEPTS_FLOW_CONTROL = 16;
 
+  /** The node understands the notices of a peer that fetches from another organization. */
+  public static final long ACCEPTS_NOTICES = 32;
+
   /** The flags of a node that splits large blocks. */
   public static final long SPLITS_BLOCKS =
       ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION | ACCEPTS_FLOW_CONTROL;

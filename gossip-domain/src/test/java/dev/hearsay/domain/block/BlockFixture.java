@@ -187,6 +187,7 @@ public final class BlockFixture {
 
     public final List<Node> known = new ArrayList<>();
     public final List<Node> foreign = new ArrayList<>();
+    public final List<Node> notified = new ArrayList<>();
     public final List<Node> tree = new ArrayList<>();
     public final Map<Node, Long> statedHeights = new LinkedHashMap<>();
     private final FakeCrypto crypto;
@@ -373,6 +374,11 @@ public final class BlockFixture {
           .filter(node -> statedHeights.getOrDefault(node, 0L) > height)
           .<Reachable>map(Node::member)
           .toList();
+    }
+
+    @Override
+    public List<Reachable> acceptingNotices() {
+      return notified.stream().<Reachable>map(Node::member).toList();
     }
 
     @Override

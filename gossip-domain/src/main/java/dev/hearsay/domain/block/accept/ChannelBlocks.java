@@ -280,7 +280,7 @@ public final class ChannelBlocks {
     }
     store(number, block.message().envelope(), block.link(), now);
     if (!copy.isPushed()) {
-      fetcher.fetchedFrom(copy.from());
+      fetcher.source().fetchedFrom(copy.from());
     }
     deliver(block, copy, sinceArrival, now);
     if (copy.isPushed()) {
@@ -350,7 +350,7 @@ public final class ChannelBlocks {
       return problem;
     }
     accepted.published(number);
-    fetcher.suppliedLocally();
+    suppliedLocally(now);
     extension.forwarding(message, number, PkiId.NONE, now);
     // A leader's ledger may have a block before the leader publishes it.
     boolean isNew = !delivered.isPast(number) || !isBelow(number, seenHeight);
@@ -376,7 +376,7 @@ public final class ChannelBlocks {
    */
   public void ledgerHeight(long height, Bytes lastHash, Now now) {
     if (isBelow(delivered.proven(), height)) {
-      fetcher.ledgerOvertook();
+      fetcher.source().ledgerOvertook();
     }
     accepted.ledgerHeight(height, lastHash, now);
   }
@@ -389,6 +389,7 @@ public final class ChannelBlocks {
   /** Sets which blocks are accepted, depending on how fast subscribers read. */
   public void setAdmission(BlockAdmission allowed, Now now) {
     if (gate.setAdmission(allowed) && !stopped) {
+      fetcher.source().heldUp(now);
       fetcher.resume(now);
     }
   }
@@ -400,9 +401,9 @@ public final class ChannelBlocks {
 
   // ---- missing blocks
 
-  /** See {@link BlockFetcher#suppliedLocally}. */
-  public void suppliedLocally() {
-    fetcher.suppliedLocally();
+  /** Records that this node has published a block, or has received one from an orderer. */
+  public void suppliedLocally(Now now) {
+    fetcher.source().suppliedLocally(now);
   }
 
   /** See {@link BlockFetcher#heightClaimed}. */

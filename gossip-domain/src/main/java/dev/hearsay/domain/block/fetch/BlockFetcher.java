@@ -9,6 +9,7 @@ import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.block.missing.BlockRequests;
 import dev.hearsay.domain.block.missing.LargePushDetector;
+import dev.hearsay.domain.block.missing.LocalSource;
 import dev.hearsay.domain.block.missing.MissingBlocks;
 import dev.hearsay.domain.block.serve.BlockServer;
 import dev.hearsay.domain.block.state.BlockContext;
@@ -46,8 +47,7 @@ import java.util.function.Supplier;
  *   <li>Pull starts when {@link MissingBlocks} finds that a block is overdue.
  *   <li>If the node is far behind, or a gap persists, state transfer requests ranges of blocks.
  *       Pull requests nothing while these ranges are arriving.
- *   <li>While the {@link LocalSource} is missing, state transfer requests blocks as soon as another
- *       organization has them.
+ *   <li>{@link LocalSource} decides which node requests blocks from other organizations.
  *   <li>Blocks that the {@link BlockGate} would reject are not requested.
  *   <li>Blocks that are already {@linkplain MissingBlocks#isInTransit in transit} are not
  *       requested.
@@ -100,13 +100,13 @@ public final class BlockFetcher {
     this.pending = context.pending();
     this.gate = context.gate();
     this.receiver = receiver;
-    this.source = new LocalSource(services.messenger(), peers);
+    this.source = new LocalSource(context);
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
     this.largePushes = new LargePushDetector(context, requests);
     this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
-    TransferPeers ranges = new TransferPeers(peers, gate, services.randomness());
+    TransferPeers ranges = new TransferPeers(peers, gate, source, services.randomness());
     this.lost = new LostBlockDetector(context, ranges);
-    this.stateTransfer = new StateTransfer(context, ranges, missing, requests, this::admit);
+    this.stateTransfer = new StateTransfer(context, ranges, missing, requests, source, this::admit);
     PullTopic topic = PullTopic.blocksOf(context.channel());
     this.blocks = new BlockPull(context, missing, requests, server, new PulledBlocks());
     this.pull =
@@ -215,19 +215,9 @@ public final class BlockFetcher {
     }
   }
 
-  /** Records that this node publishes blocks, or gets them from an orderer. */
-  public void suppliedLocally() {
-    source.suppliedLocally();
-  }
-
-  /** Records that the ledger has blocks that gossip has not seen. */
-  public void ledgerOvertook() {
-    source.ledgerOvertook();
-  }
-
-  /** Records that a block that was requested from a peer has been delivered. */
-  public void fetchedFrom(PkiId peer) {
-    source.fetchedFrom(peer);
+  /** Returns the record of where the local organization gets its blocks. */
+  public LocalSource source() {
+    return source;
   }
 
   /**
@@ -236,7 +226,7 @@ public final class BlockFetcher {
    */
   public void onPushFrom(PkiId peer) {
     lost.onPushFrom(peer);
-    source.pushed(peer);
+    source.suppliedBy(peer);
   }
 
   /**
@@ -296,6 +286,7 @@ public final class BlockFetcher {
       case BlockTimer.StateResponseOverdue(long nonce) -> stateTransfer.responseOverdue(nonce, now);
       case BlockTimer.TransferPauseOver over -> stateTransfer.pauseOver(now);
       case BlockTimer.Sweep sweep -> {
+        source.sweep();
         stateTransfer.checkGap(now);
         skipLostBlocks(now);
       }
@@ -321,17 +312,18 @@ public final class BlockFetcher {
     if (bound != delivered.height()
         && delivered.maySkipTo(bound)
         && !pending.contains(delivered.height())
-        && missing.arrivalOf(delivered.height(), /* expectsPush= */ false, now)
-            == Arrival.MISSING) {
+        && arrivalOf(delivered.height(), /* expectsPush= */ false, now) == Arrival.MISSING) {
       receiver.skipBelow(bound, now);
       missing.check();
       stateTransfer.request(now);
     }
   }
 
-  /** See {@link MissingBlocks#arrivalOf}. */
+  /** See {@link MissingBlocks#arrivalOf}. A block that the fetcher waits for is arriving too. */
   public Arrival arrivalOf(long number, boolean expectsPush, Now now) {
-    return missing.arrivalOf(number, expectsPush, now);
+    return !delivered.isPast(number) && source.isLeftToFetcher(number, now)
+        ? Arrival.ARRIVING
+        : missing.arrivalOf(number, expectsPush, now);
   }
 
   // ---- for an extension that requests or receives blocks itself

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Decides which blocks are worth requesting, without sending any messages. {@code MissingBlocks}
- * knows which blocks are overdue and which are still in transit.
+ * Decides which blocks are worth requesting, without requesting any. {@code MissingBlocks} knows
+ * which blocks are overdue and which are still in transit, and {@code LocalSource} knows which node
+ * requests them from other organizations.
  *
  * <p>The node learns two different delays. Each is a {@code DelayEstimate}, which {@code
  * TransferTimeEstimate} scales by size:

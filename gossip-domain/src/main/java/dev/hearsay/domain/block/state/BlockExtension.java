@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * The seam at which additions to Fabric's block gossip attach to a channel. The default methods add
  * nothing, so you can skip every call to this interface when you read the basic protocol. {@code
- * HearsayBlockExtension} adds parts, compression and lazy push.
+ * HearsayBlockExtension} adds parts, compression, lazy push and notices.
  *
  * <p>An extension can move blocks in other ways, but it cannot deliver or forward them. Every block
  * from a peer passes the {@link BlockGate} and is verified. Confined to the node loop. Block
@@ -76,6 +76,12 @@ public interface BlockExtension {
 
   /** Called when blocks that were expected from a peer will not arrive. */
   default void responsesLost(PkiId peer, Now now) {}
+
+  /** Tells the local peers that this node is waiting for a block from another organization. */
+  default void sendNotice(long number, Now now) {}
+
+  /** Tells the author of a notice that this node has a source of its own. */
+  default void answerNotice(PkiId author, Now now) {}
 
   // ---- the format of blocks
 

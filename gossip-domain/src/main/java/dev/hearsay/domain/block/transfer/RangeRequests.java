@@ -56,6 +56,11 @@ final class RangeRequests {
     return requests.stream().filter(request -> request.nonce() == nonce).findFirst();
   }
 
+  /** Returns the outstanding request that includes the block, if any. */
+  Optional<Request> covering(long number) {
+    return requests.stream().filter(request -> request.covers(number)).findFirst();
+  }
+
   /** Marks a request as timed out. */
   void expire(Request request) {
     requests.remove(request);
@@ -84,8 +89,7 @@ final class RangeRequests {
     Optional<BlockRange> missing = missingFrom.apply(0);
     while (missing.isPresent()) {
       long begin = missing.get().from();
-      Optional<Request> covering =
-          requests.stream().filter(request -> request.covers(begin)).findFirst();
+      Optional<Request> covering = covering(begin);
       if (covering.isEmpty()) {
         return Optional.of(new BlockRange(begin, endOfFree(missing.get())));
       }

@@ -8,6 +8,7 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.block.missing.BlockRequests;
+import dev.hearsay.domain.block.missing.LocalSource;
 import dev.hearsay.domain.block.missing.MissingBlocks;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockExtension;
@@ -88,6 +89,7 @@ public final class StateTransfer {
   private final LookAhead lookAhead;
   private final TransferPeers peers;
   private final BlockRequests allRequests;
+  private final LocalSource source;
   private final Supplier<BlockExtension> extension;
   private final RangeRequests requests = new RangeRequests();
 
@@ -114,6 +116,7 @@ public final class StateTransfer {
       TransferPeers peers,
       MissingBlocks missing,
       BlockRequests allRequests,
+      LocalSource source,
       Receiver receiver) {
     this.channel = context.channel();
     this.messenger = context.services().messenger();
@@ -128,6 +131,7 @@ public final class StateTransfer {
     this.receiver = receiver;
     this.peers = peers;
     this.allRequests = allRequests;
+    this.source = source;
     this.lookAhead = context.gate().lookAhead();
   }
 
@@ -172,6 +176,13 @@ public final class StateTransfer {
     while (mayRequest && requests.size() < MAX_REQUESTS) {
       mayRequest = requestNext(now);
     }
+    reportWaiting(now);
+  }
+
+  private void reportWaiting(Now now) {
+    requests
+        .covering(delivered.height())
+        .ifPresent(request -> source.awaiting(request.peer(), request.nonce(), now));
   }
 
   /**
@@ -272,6 +283,7 @@ public final class StateTransfer {
     Duration left = allRequests.timeLeft(request.range().first(), now);
     if (left.isPositive()) {
       timers.schedule(left, new BlockTimer.StateResponseOverdue(nonce));
+      reportWaiting(now);
     } else {
       expire(request, now);
       request(now);
@@ -352,6 +364,7 @@ public final class StateTransfer {
       peers.rejected(request.peer(), now);
     } else {
       peers.answered(request.peer(), request.range());
+      source.servedBy(request.peer());
     }
     request(now);
   }

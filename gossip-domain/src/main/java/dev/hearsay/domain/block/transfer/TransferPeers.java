@@ -6,6 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.missing.LocalSource;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.block.state.UnverifiedSenders;
@@ -43,6 +44,7 @@ public final class TransferPeers {
   private final BlockPeers peers;
   private final OversizedBlocks oversized;
   private final UnverifiedSenders unverified;
+  private final LocalSource source;
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
 
@@ -56,10 +58,12 @@ public final class TransferPeers {
   /** A request to send. */
   record Target(Reachable peer, RemoteStateRequest range) {}
 
-  public TransferPeers(BlockPeers peers, BlockGate gate, Randomness randomness) {
+  public TransferPeers(
+      BlockPeers peers, BlockGate gate, LocalSource source, Randomness randomness) {
     this.peers = peers;
     this.oversized = gate.oversized();
     this.unverified = gate.unverified();
+    this.source = source;
     this.randomness = randomness;
   }
 
@@ -154,6 +158,7 @@ public final class TransferPeers {
         above(gap.from()).stream()
             .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
             .filter(peer -> !oversized.contains(peer.pkiId(), gap.from()))
+            .filter(peer -> own.contains(peer.pkiId()) || !source.isLeftToFetcher(gap.from(), now))
             .filter(peer -> unverified.mayAsk(peer.pkiId(), now))
             .sorted(rank)
             .toList();

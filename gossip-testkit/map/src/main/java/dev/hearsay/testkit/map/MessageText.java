@@ -74,7 +74,12 @@ final class MessageText {
    */
   Map<String, String> fields(GossipMessage message) {
     Content content = message.content();
-    return (BlockParts.isPartMessage(message) ? describePart(content) : describe(content)).values;
+    if (BlockParts.isPartMessage(message)) {
+      return describePart(content).values;
+    }
+    return content instanceof Content.DataDigest && message.nonce() != 0
+        ? new Fields("DataDigest: leave the next blocks to me").values
+        : describe(content).values;
   }
 
   private Fields describePart(Content content) {

@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
-import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.message.Content;
+import dev.hearsay.testkit.memory.LinkCondition;
+import dev.hearsay.testkit.memory.Passage;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,16 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** An organization without a source gets blocks quickly, and one with a source fetches nothing. */
 @Tag("slow")
 final class OtherOrganizationsTest {
-  private static final Duration STEP = Duration.ofMillis(10);
 
-  private final Simulation simulation = Networks.empty(1);
-  private final List<SimulatedNode> nodes = new ArrayList<>();
-  private final Map<Long, Duration> published = new HashMap<>();
-  private final Map<SimulatedNode, Long> heights = new HashMap<>();
-  private final List<Duration> delays = new ArrayList<>();
-  private int blocksBetweenOrgs;
+  private static final int SMALL = 1_000;
 
-  private SimulatedChannel form(Duration lifetime) {
+  private static SuppliersAndReaders network(long seed, int readers) {
+    return new SuppliersAndReaders(seed, /* supplierCount= */ 2, readers, NodeSettings.defaults());
+  }
+
+  private static NodeSettings storingFor(Duration lifetime) {
     NodeSettings defaults = NodeSettings.defaults();
     BlockSettings.Store store = defaults.channels().blocks().store();
     BlockSettings blocks =
@@ -42,116 +36,143 @@ final class OtherOrganizationsTest {
             .with(values ->
                 values.store =
                     new BlockSettings.Store(store.maxBytes(), lifetime, store.maxBlockCount()));
-    for (int number = 0; number < 4; number++) {
-      SimulatedNode node =
-          simulation.add("peer" + number, number < 2 ? Networks.ORG1 : Networks.ORG2);
-      node.configure(defaults.with(defaults.channels().with(values -> values.blocks = blocks)));
-      node.start();
-      nodes.add(node);
-    }
-    simulation.bootstrap(nodes.get(1), nodes.get(0));
-    simulation.bootstrap(nodes.get(3), nodes.get(2));
-    simulation.listen(
-        new SimulationListener() {
-          @Override
-          public void sent(SentMessage message) {
-            if (!message.isWithinOrg()
-                && message.content() instanceof Content.RemoteStateResponse(var payloads)) {
-              blocksBetweenOrgs += payloads.size();
-            }
-          }
-        });
-    return SimulatedChannel.form(simulation, nodes, Duration.ofMinutes(1));
-  }
-
-  /** Lets time pass, during which each node commits the blocks that it has. */
-  private void run(Duration length) {
-    for (long step = length.dividedBy(STEP); step > 0; step--) {
-      simulation.run(STEP);
-      nodes.forEach(this::commit);
-    }
-  }
-
-  private void commit(SimulatedNode node) {
-    long before = heights.getOrDefault(node, 1L);
-    Set<Long> received = Set.copyOf(Networks.blocksAt(node));
-    long height =
-        LongStream.iterate(before, number -> number + 1)
-            .dropWhile(received::contains)
-            .findFirst()
-            .orElseThrow();
-    if (height > before) {
-      heights.put(node, height);
-      node.command(new Command.UpdateLedgerHeight(CHANNEL, height));
-    }
-    for (long number = before; number < height && node.org().equals(Networks.ORG2); number++) {
-      delays.add(simulation.elapsed().minus(Objects.requireNonNull(published.get(number))));
-    }
-  }
-
-  private void publish(SimulatedChannel channel, SimulatedNode source, long number) {
-    published.putIfAbsent(number, simulation.elapsed());
-    channel.publish(source, number);
-  }
-
-  private SimulatedChannel start(Duration lifetime) {
-    SimulatedChannel channel = form(lifetime);
-    nodes.forEach(node -> node.command(new Command.UpdateLedgerHeight(CHANNEL, 1)));
-    return channel;
+    return defaults.with(defaults.channels().with(values -> values.blocks = blocks));
   }
 
   @ParameterizedTest
   @CsvSource({"PT0.2S, PT400S", "PT1S, PT400S", "PT3S, PT400S", "PT1S, PT24H"})
   void organizationWithoutASourceGetsBlocksWithinASecond(Duration interval, Duration lifetime) {
-    SimulatedChannel channel = start(lifetime);
-    long blocks = Duration.ofMinutes(1).dividedBy(interval);
-    for (long number = 1; number <= blocks; number++) {
-      publish(channel, nodes.getFirst(), number);
-      run(interval);
-    }
-    run(Duration.ofSeconds(1));
+    SuppliersAndReaders network = new SuppliersAndReaders(1, 2, 2, storingFor(lifetime));
+    network.append((int) Duration.ofMinutes(1).dividedBy(interval), SMALL, interval);
+    network.finish();
 
-    assertThat(delays).hasSize(2 * (int) blocks).allMatch(delay -> delay.toSeconds() < 10);
-    assertThat(delays.stream().sorted().toList().get(delays.size() / 2))
-        .isLessThan(Duration.ofSeconds(1));
+    assertThat(network.delaysFrom(1).getLast()).isLessThan(ofSeconds(10));
+    assertThat(network.medianDelayFrom(1)).isLessThan(ofSeconds(1));
   }
 
   @ParameterizedTest
-  @CsvSource({"true, PT0S", "false, PT0S", "true, PT30S", "false, PT30S"})
-  void organizationWithASourceThatIsASecondLateFetchesNothing(boolean isGossiped, Duration outage) {
-    SimulatedChannel channel = start(Duration.ofSeconds(400));
-    List<SimulatedNode> sources = nodes.subList(2, isGossiped ? 3 : 4);
-    long number = 1;
-    for (; number <= 5; number++) {
-      deliver(channel, sources, number, isGossiped);
-    }
-    for (long second = 0; second < outage.toSeconds(); second++) {
-      deliver(channel, List.of(), number++, isGossiped);
-    }
-    run(Duration.ofSeconds(10));
-    assertThat(heights.values()).containsOnly(number);
-    assertThat(blocksBetweenOrgs > 0).isEqualTo(outage.isPositive());
+  @CsvSource({"true, 0", "false, 0", "true, 30", "false, 30"})
+  void organizationWithASourceThatIsASecondLateFetchesNothing(boolean isGossiped, int outage) {
+    SuppliersAndReaders network = network(1, 2);
+    IntConsumer source =
+        isGossiped
+            ? number -> network.push(network.readers.getFirst(), number)
+            : number -> network.readers.forEach(reader -> network.deliver(reader, number));
+    append(network, 5, ofSeconds(1), source);
+    network.append(outage, SMALL, ofSeconds(1));
+    network.finish();
+    assertThat(network.crossingsFrom(1).contains(1)).isEqualTo(outage > 0);
 
-    blocksBetweenOrgs = 0;
-    for (int count = 0; count < 30; count++) {
-      deliver(channel, sources, number++, isGossiped);
-    }
-    assertThat(blocksBetweenOrgs).isZero();
+    int first = network.height();
+    append(network, 30, ofSeconds(1), source);
+
+    // The fetcher can be ahead of the source once more.
+    assertThat(network.crossingsFrom(outage > 0 ? first + 1 : first)).containsOnly(0);
   }
 
-  /** Without block gossip, a node reports only that its ledger has the block. */
-  private void deliver(
-      SimulatedChannel channel, List<SimulatedNode> late, long number, boolean isGossiped) {
-    publish(channel, nodes.getFirst(), number);
-    run(Duration.ofSeconds(1));
-    for (SimulatedNode source : late) {
-      if (isGossiped) {
-        publish(channel, source, number);
-      } else {
-        source.command(new Command.OrdererDelivers(CHANNEL));
-        source.command(new Command.UpdateLedgerHeight(CHANNEL, number + 1));
-        heights.put(source, number + 1);
-      }
+  /** The followers of such a leader wait up to 8 s, so now and then, they overtake it anyway. */
+  @ParameterizedTest
+  @CsvSource({"1, 3, PT0.2S, 10", "2, 3, PT1S, 30", "3, 6, PT0.2S, 30", "4, 6, PT1S, 10"})
+  void organizationReturnsToALeaderWithoutBlockGossip(
+      long seed, int readers, Duration lag, int outage) {
+    SuppliersAndReaders network = network(seed, readers);
+    IntConsumer leader = number -> network.deliver(network.readers.getFirst(), number);
+    append(network, 10, lag, leader);
+    network.append(outage, SMALL, ofSeconds(1));
+
+    int first = network.height();
+    append(network, 60, lag, leader);
+    network.finish();
+
+    assertThat(network.crossingsFrom(first).stream().mapToInt(copies -> copies).sum())
+        .isLessThan(20);
+  }
+
+  /** A Fabric peer answers no notice, but its height is sometimes the first to arrive. */
+  @ParameterizedTest
+  @CsvSource({"1, 3", "2, 6"})
+  void organizationReturnsToALeaderThatOnlyReportsItsHeight(long seed, int readers) {
+    SuppliersAndReaders network = network(seed, readers);
+    network.append(20, SMALL, ofSeconds(1));
+
+    int first = network.height();
+    append(network, 60, ofMillis(50), number -> network.commit(network.readers.getFirst(), number));
+    network.finish();
+
+    assertThat(network.crossingsFrom(first + 20)).containsOnly(0);
+  }
+
+  /** Appends a block per second, which reaches the local source after the given lag. */
+  private static void append(
+      SuppliersAndReaders network, int count, Duration lag, IntConsumer source) {
+    for (int block = 0; block < count; block++) {
+      int number = network.append(SMALL);
+      network.simulation.run(lag);
+      source.accept(number);
+      network.simulation.run(ofSeconds(1).minus(lag));
     }
+  }
+
+  enum Failure {
+    KILLED,
+    FROZEN,
+    /** Its requests reach the suppliers, but it gets no response. */
+    DEAF
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 2, KILLED, 1000, PT1S",
+    "2, 6, KILLED, 200000, PT1S",
+    "3, 2, FROZEN, 200000, PT8.5S",
+    "4, 6, FROZEN, 1000, PT8.5S",
+    "5, 3, DEAF, 1000, PT8.5S",
+    "6, 6, DEAF, 200000, PT8.5S"
+  })
+  void failedFetcherIsReplacedOnce(
+      long seed, int readers, Failure failure, int size, Duration longestDelay) {
+    SuppliersAndReaders network = network(seed, readers);
+    network.append(20, size, ofSeconds(1));
+    SimulatedNode fetcher = network.fetcher();
+    switch (failure) {
+      case KILLED -> fetcher.kill();
+      case FROZEN -> fetcher.pause();
+      case DEAF -> network.suppliers.forEach(supplier -> loseAll(network, supplier, fetcher));
+    }
+    network.readers.remove(fetcher);
+
+    int first = network.height();
+    network.append(30, size, ofSeconds(1));
+    network.finish();
+
+    assertThat(network.delaysFrom(first).getLast()).isLessThan(longestDelay);
+    assertThat(network.delaysFrom(first + 10).getLast()).isLessThan(ofSeconds(1));
+  }
+
+  private static void loseAll(SuppliersAndReaders network, SimulatedNode from, SimulatedNode to) {
+    LinkCondition lossy =
+        new LinkCondition() {
+          @Override
+          public List<Passage> pass(Passage passage) {
+            return List.of();
+          }
+        };
+    network.simulation.network().impose(from.name(), to.name(), lossy, () -> {});
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 4", "2, 8"})
+  void oneNodeReplacesAKilledLeaderAtOnce(long seed, int readers) {
+    SuppliersAndReaders network = network(seed, readers);
+    SimulatedNode leader = network.readers.removeFirst();
+    append(network, 10, Duration.ZERO, number -> network.push(leader, number));
+    leader.kill();
+
+    int first = network.height();
+    network.append(20, SMALL, ofSeconds(1));
+    network.finish();
+
+    assertThat(network.delaysFrom(first).getLast()).isLessThan(ofSeconds(2));
+    assertThat(network.crossingsFrom(first + 2)).containsOnly(1);
   }
 }

@@ -74,6 +74,11 @@ final class SimulatedChannel {
 
   /** A configuration of another channel of the same organizations. */
   ChannelConfig config(ChannelId name, long sequence) {
+    return config(members, name, sequence);
+  }
+
+  /** A configuration in which the first member of each organization is its anchor peer. */
+  static ChannelConfig config(List<SimulatedNode> members, ChannelId name, long sequence) {
     Map<OrgId, Endpoint> anchors = new LinkedHashMap<>();
     for (SimulatedNode member : members) {
       anchors.putIfAbsent(member.org(), member.self().externalEndpoint());

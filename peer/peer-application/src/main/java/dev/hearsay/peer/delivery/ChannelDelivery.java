@@ -210,7 +210,6 @@ public final class ChannelDelivery {
     private @Nullable BlockStream stream;
     private boolean isBusy;
     private boolean hasNewBlock;
-    private boolean hasReceived;
     private long nextReportNanos;
 
     Attempt(LoopScope loop, Set<PkiId> failed, Supervisor supervisor) {
@@ -252,20 +251,13 @@ public final class ChannelDelivery {
       Runnable handle = () -> enqueue(to -> to.received(delivery, block, arrival, loop.now()));
       loop.execute(() -> {
         if (Objects.requireNonNull(stream).carriesBlocks(delivery)) {
-          reportFirstBlock();
+          // Even a block that a peer has supplied first shows that no other source is needed.
+          var _ = gossip.request(new Command.OrdererDelivers(gossip.channel()));
           supervisor.received(() -> loop.run(handle));
         } else {
           handle.run();
         }
       });
-    }
-
-    /** Even a block that a peer has supplied first shows that this node needs no other source. */
-    private void reportFirstBlock() {
-      if (!hasReceived) {
-        hasReceived = true;
-        var _ = gossip.request(new Command.OrdererDelivers(gossip.channel()));
-      }
     }
 
     @Override
