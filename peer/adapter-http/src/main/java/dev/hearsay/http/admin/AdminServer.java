@@ -76,7 +76,7 @@ public final class AdminServer implements AutoCloseable {
       if (!access.prepareToken()) {
         LOG.warn(
             "cannot write the admin token, so only 'hearsay publish' can use the admin API: set"
-                + " peer.fileSystemPath to a writable directory");
+                + " peer.fileSystemPath to a writable directory that supports file permissions");
       }
     } catch (Throwable failure) {
       Closer.closeAfter(failure, this);

@@ -4,22 +4,33 @@ package dev.hearsay.http.admin;
 
 import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.net.http.AdminProof;
 import dev.hearsay.platform.DurableFiles;
+import dev.hearsay.platform.FileAccess;
+import dev.hearsay.wire.der.BoundedFile;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
+import java.nio.channels.Channels;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +41,14 @@ import org.jspecify.annotations.Nullable;
  * sidecar proxy makes every client look local. Instead, the client proves that it can read a secret
  * file. A refusal gives the path of that file. The client then sends an {@link AdminProof}.
  *
+ * <p>Nodes may share a data directory, so a token never replaces an existing file, whose node may
+ * still be running. It uses a subdirectory instead. Deleting a file is harmless, because every node
+ * writes a missing file again.
+ *
  * <p>The secret changes with every start of the node. Thread-safe.
  */
 final class AdminToken implements AutoCloseable {
+  private static final String DIRECTORY_PREFIX = "hearsay-admin-";
 
   private final byte[] secret = new byte[AdminProof.SECRET_BYTES];
 
@@ -42,7 +58,7 @@ final class AdminToken implements AutoCloseable {
   /** The file that holds the secret, or null if it has not been written. */
   private @Nullable Path file;
 
-  /** The directory that replaces an unwritable data directory, or null if none is needed. */
+  /** The directory that was created for the file, or null if none has been needed. */
   private @Nullable Path temporaryDirectory;
 
   /**
@@ -58,11 +74,11 @@ final class AdminToken implements AutoCloseable {
   }
 
   /**
-   * Writes the secret if necessary, and returns its file. Returns empty if no directory is
-   * writable.
+   * Writes the secret if necessary, and returns its file. Returns empty if no directory can hold a
+   * file that is private to this user.
    */
   synchronized Optional<Path> write() {
-    if (file == null || Files.notExists(file)) {
+    if (file == null || isLost(file)) {
       try {
         file = writeToDataOrTemporaryDirectory();
       } catch (IOException unwritable) {
@@ -72,37 +88,69 @@ final class AdminToken implements AutoCloseable {
     return Optional.of(file);
   }
 
-  private Path writeToDataOrTemporaryDirectory() throws IOException {
+  /** Returns whether the file has been deleted, or replaced with another node's file. */
+  private boolean isLost(Path written) {
     try {
-      return writeTo(dataDirectory.get());
-    } catch (IOException unwritable) {
-      close();
-      temporaryDirectory = newTemporaryDirectory();
-      return writeTo(temporaryDirectory);
+      return Files.isRegularFile(written)
+          ? !BoundedFile.read(written, secret.length).equals(Optional.of(Bytes.wrap(secret)))
+          : Files.notExists(written);
+    } catch (IOException ofAnotherUser) {
+      return true;
     }
   }
 
-  /** In a container with a read-only file system, only the shared memory is writable. */
-  private static Path newTemporaryDirectory() throws IOException {
+  private Path writeToDataOrTemporaryDirectory() throws IOException {
+    Path data = dataDirectory.get();
+    if (file == null) {
+      deleteLeftovers(data);
+    }
     try {
-      return Files.createTempDirectory("hearsay-");
-    } catch (IOException readOnly) {
-      return Files.createTempDirectory(Path.of("/dev/shm"), "hearsay-");
+      DurableFiles.createFolders(data);
+      return writeTo(data);
+    } catch (IOException takenOrUnsuitable) {
+      // In a container with a read-only file system, only the shared memory is writable.
+      for (Path parent :
+          List.of(data, Path.of(System.getProperty("java.io.tmpdir")), Path.of("/dev/shm"))) {
+        try {
+          close();
+          temporaryDirectory = Files.createTempDirectory(parent, DIRECTORY_PREFIX);
+          return writeTo(temporaryDirectory);
+        } catch (IOException unsuitable) {
+          // Try the next directory.
+        }
+      }
+      throw takenOrUnsuitable;
+    }
+  }
+
+  /** Deletes the subdirectories of earlier tokens, so that crashes do not accumulate them. */
+  private static void deleteLeftovers(Path data) {
+    try (var directories = Files.newDirectoryStream(data, DIRECTORY_PREFIX + "*")) {
+      for (Path directory : directories) {
+        Files.deleteIfExists(directory.resolve(AdminProof.FILE_NAME));
+        Files.deleteIfExists(directory);
+      }
+    } catch (IOException | DirectoryIteratorException harmless) {
+      // The directories only take up space.
     }
   }
 
   private Path writeTo(Path directory) throws IOException {
-    DurableFiles.createFolders(directory);
-    // On POSIX systems, a temporary file is created without permissions for other users.
-    Path unfinished = Files.createTempFile(directory, AdminProof.FILE_NAME, ".part");
-    try {
-      Files.write(unfinished, secret);
-      return Files.move(
-              unfinished, directory.resolve(AdminProof.FILE_NAME), StandardCopyOption.ATOMIC_MOVE)
-          .toAbsolutePath();
-    } finally {
-      Files.deleteIfExists(unfinished);
+    Path created = directory.resolve(AdminProof.FILE_NAME).toAbsolutePath();
+    FileAttribute<?>[] mode = FileAccess.OWNER.attributesOf(created);
+    var channel = Files.newByteChannel(created, Set.of(CREATE_NEW, WRITE), mode);
+    try (OutputStream out = Channels.newOutputStream(channel)) {
+      // Some file systems, such as SMB shares, ignore the requested permissions.
+      var ownerOnly = PosixFilePermissions.fromString("rwx------");
+      if (mode.length > 0 && !ownerOnly.containsAll(Files.getPosixFilePermissions(created))) {
+        throw new IOException("other users can read " + created);
+      }
+      out.write(secret);
+    } catch (IOException failure) {
+      Files.deleteIfExists(created);
+      throw failure;
     }
+    return created;
   }
 
   /** Wraps a handler so that requests without a valid proof are rejected with status 403. */
@@ -140,17 +188,17 @@ final class AdminToken implements AutoCloseable {
                   json.put(
                       "error",
                       "the node cannot write its admin token; set peer.fileSystemPath to a writable"
-                          + " directory"));
+                          + " directory that supports file permissions"));
       var _ = exchange.getRequestBody().skip(maxRequestBytes);
     }
     JsonResponse.send(exchange, HTTP_FORBIDDEN, json);
   }
 
-  /** Deletes the file. */
+  /** Deletes the file, unless another node has replaced it. */
   @Override
   public synchronized void close() {
     try {
-      if (file != null) {
+      if (file != null && !isLost(file)) {
         Files.deleteIfExists(file);
       }
       if (temporaryDirectory != null) {
