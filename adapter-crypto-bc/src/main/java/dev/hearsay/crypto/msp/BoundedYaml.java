@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -18,6 +19,7 @@ import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Tag;
@@ -73,6 +75,7 @@ public final class BoundedYaml implements Parser {
   }
 
   private final Parser parser;
+  private final Consumer<String> anchorHolders;
   private final Deque<OpenCollection> open = new ArrayDeque<>();
 
   /** Contains only the anchors whose YAML nodes have been read completely. */
@@ -82,8 +85,9 @@ public final class BoundedYaml implements Parser {
   private int nodes;
   private int characters;
 
-  private BoundedYaml(Parser parser) {
+  private BoundedYaml(Parser parser, Consumer<String> anchorHolders) {
     this.parser = parser;
+    this.anchorHolders = anchorHolders;
   }
 
   /**
@@ -94,6 +98,15 @@ public final class BoundedYaml implements Parser {
    * @throws YamlEngineException if the text is malformed or exceeds a limit
    */
   public static @Nullable Object load(String text) {
+    return load(text, _ -> {});
+  }
+
+  /**
+   * Works like {@link #load(String)}, and reports where anchors are defined.
+   *
+   * @param anchorHolders receives, for each anchor, the top-level key whose value defines it
+   */
+  public static @Nullable Object load(String text, Consumer<String> anchorHolders) {
     LoadSettings settings =
         LoadSettings.builder()
             .setAllowDuplicateKeys(false)
@@ -102,7 +115,8 @@ public final class BoundedYaml implements Parser {
             .setBufferSize(text.length() + 1)
             .setSchema(new TextSchema())
             .build();
-    Parser events = new BoundedYaml(new ParserImpl(settings, new StreamReader(settings, text)));
+    Parser events =
+        new BoundedYaml(new ParserImpl(settings, new StreamReader(settings, text)), anchorHolders);
     try {
       return new StandardConstructor(settings)
           .constructSingleDocument(new Composer(settings, events).getSingleNode());
@@ -130,6 +144,11 @@ public final class BoundedYaml implements Parser {
   @Override
   public Event next() {
     Event event = parser.next();
+    boolean isAlias = event instanceof AliasEvent;
+    if (!isAlias && event instanceof NodeEvent node && node.getAnchor().isPresent()) {
+      var belowRoot = open.reversed().stream().skip(1).findFirst();
+      anchorHolders.accept(belowRoot.map(section -> section.key).orElse(lastScalar));
+    }
     switch (event) {
       case ScalarEvent scalar -> onScalar(scalar);
       case AliasEvent alias -> onAlias(alias.getAlias());

@@ -21,6 +21,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  *     empty
  */
 record AddressOverride(String from, String to, String caCertsFile) {
+  private static final List<String> KEYS = List.of("from", "to", "cacertsfile");
   private static final String REMEDY = "use a list such as [{from: 'a:7050', to: 'b:7050'}]";
 
   /** Parses a list of overrides. In an environment variable, the list is written as YAML. */
@@ -31,6 +32,12 @@ record AddressOverride(String from, String to, String caCertsFile) {
       for (Object element : value instanceof List<?> list ? list : List.of(String.valueOf(value))) {
         if (!(element instanceof Map<?, ?> fields)) {
           return new Invalid<>("not a list of addresses", REMEDY);
+        }
+        if (!fields.keySet().stream()
+            .map(String::valueOf)
+            .map(Key::fold)
+            .allMatch(KEYS::contains)) {
+          return new Invalid<>("an element has an unknown key", "use from, to and caCertsFile");
         }
         overrides.add(of(fields));
       }

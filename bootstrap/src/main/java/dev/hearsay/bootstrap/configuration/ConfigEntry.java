@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
+import java.util.List;
 
 /**
  * A configured value and its origin.
@@ -20,6 +21,11 @@ record ConfigEntry(String source, String name, Object raw) {
   /** Returns whether the value comes from an environment variable. */
   boolean isVariable() {
     return source.equals(ENVIRONMENT);
+  }
+
+  /** Returns whether the value is empty, which is how templates write a missing variable. */
+  boolean isEmpty() {
+    return raw.equals("") || raw.equals(List.of());
   }
 
   /** Creates an exception that explains what is wrong with this value and how to fix it. */

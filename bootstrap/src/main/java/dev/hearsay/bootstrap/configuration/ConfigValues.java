@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -30,28 +31,31 @@ final class ConfigValues {
   private final Path file;
   private final HomeDirectory home;
   private final KeyCatalog catalog = KeyCatalog.ofFabric();
-  private final Map<String, ConfigEntry> entries;
+  private final Map<String, ConfigEntry> entries = new LinkedHashMap<>();
 
   /** The keys and environment variables that are not in the catalog. */
-  private final List<String> ignored;
+  private final List<String> ignored = new ArrayList<>();
 
   /**
    * Reads {@code file} and applies the overrides in {@code environment}.
    *
-   * @throws SetupException if the file cannot be read or any keys are misspelled; the message lists
-   *     each misspelled key with the most similar known key
+   * @throws SetupException if the file cannot be read or has conflicting values for a key, or if
+   *     any keys are misspelled or misplaced; the message lists each such key with the most similar
+   *     known key
    */
   static ConfigValues load(Path file, Map<String, String> environment) {
     return new ConfigValues(file, YamlFile.read(file), environment);
   }
 
-  /**
-   * Creates an instance like {@link #load} does, but from file entries that have already been read.
-   */
-  ConfigValues(Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
+  /** Creates an instance like {@link #load} does, but from a file that has already been read. */
+  ConfigValues(Path file, YamlFile yaml, Map<String, String> environment) {
     this.file = file;
     this.home = new HomeDirectory(environment);
-    this.entries = new LinkedHashMap<>(inFile);
+    List<KeyCatalog.Unknown> unknownKeys = new ArrayList<>();
+    for (ConfigEntry entry : yaml.entries()) {
+      catalog.find(entry.name()).ifPresent(key -> add(key, entry));
+      catalog.unknown(entry.name()).filter(_ -> !entry.isEmpty()).ifPresent(unknownKeys::add);
+    }
     for (Key<?> key : catalog.all()) {
       String value = environment.getOrDefault(key.variable(), "");
       if (!value.isEmpty()) {
@@ -59,8 +63,6 @@ final class ConfigValues {
       }
     }
 
-    List<KeyCatalog.Unknown> unknownKeys =
-        inFile.values().stream().flatMap(entry -> catalog.unknown(entry.name()).stream()).toList();
     List<KeyCatalog.Unknown> unknownVariables =
         environment.keySet().stream()
             .filter(name -> name.startsWith(Key.PREFIX))
@@ -73,10 +75,20 @@ final class ConfigValues {
     if (!errors.isEmpty()) {
       throw new SetupException(String.join("; ", errors));
     }
-    this.ignored =
-        Stream.concat(unknownKeys.stream(), unknownVariables.stream())
-            .map(KeyCatalog.Unknown::name)
-            .toList();
+    ignored.addAll(yaml.anchorHolders());
+    unknownKeys.forEach(key -> ignored.add(key.name()));
+    unknownVariables.forEach(variable -> ignored.add(variable.name()));
+  }
+
+  /** Adds an entry of the file, which may spell the same key in several ways. */
+  private void add(Key<?> key, ConfigEntry entry) {
+    ConfigEntry earlier = entries.get(key.folded());
+    if (earlier == null || earlier.isEmpty()) {
+      entries.put(key.folded(), entry);
+    } else if (key.used() && !entry.isEmpty() && !parse(key, earlier).equals(parse(key, entry))) {
+      throw new SetupException(
+          "%s: %s is set twice, to different values; remove one".formatted(file, key.path()));
+    }
   }
 
   private static List<String> misspelled(String what, List<KeyCatalog.Unknown> unknown) {
@@ -158,6 +170,10 @@ final class ConfigValues {
       throw new SetupException(
           "%s: %s has more than %s characters; shorten it"
               .formatted(entry.source(), entry.name(), MAX_VALUE_LENGTH));
+    }
+    if (entry.raw() instanceof List<?> list && list.stream().anyMatch(Objects::isNull)) {
+      throw new SetupException(
+          "%s: %s has an empty element; remove it".formatted(entry.source(), entry.name()));
     }
     return switch (key.parser().parse(entry.raw())) {
       case ValueParser.Result.Valid<T>(T value) -> value;

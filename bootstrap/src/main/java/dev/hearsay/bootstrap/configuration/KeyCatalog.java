@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,10 @@ final class KeyCatalog {
   /** The Hearsay-specific section, in which every unknown key is an error. */
   private static final String HEARSAY_SECTION = "hearsay.";
 
+  /** The top-level sections of Hearsay and of Fabric 1.0 through 3.1. */
+  private static final Set<String> SECTIONS =
+      Set.of("peer", "operations", "metrics", "hearsay", "chaincode", "ledger", "vm", "logging");
+
   /** An unknown key is an error if it differs from a known key by at most this many characters. */
   private static final int MAX_EDIT_DISTANCE = 2;
 
@@ -25,7 +30,14 @@ final class KeyCatalog {
       List.of(
           "peer.adminService.",
           "peer.authentication.",
-          "peer.BCCSP.",
+          "peer.BCCSP.GM.",
+          "peer.BCCSP.PKCS11.FileKeyStore.",
+          "peer.BCCSP.PKCS11.Hash.",
+          "peer.BCCSP.PKCS11.Immutable.",
+          "peer.BCCSP.PKCS11.Security.",
+          "peer.BCCSP.PKCS11.SoftwareVerify.",
+          "peer.BCCSP.SW.Hash.",
+          "peer.BCCSP.SW.Security.",
           "peer.chaincodeAddress.",
           "peer.chaincodeListenAddress.",
           "peer.client.",
@@ -85,8 +97,32 @@ final class KeyCatalog {
 
   private final Map<String, Key<?>> byFoldedPath = new LinkedHashMap<>();
 
+  /** The used keys, by each folded path that wrong indentation can give them. */
+  private final Map<String, Key<?>> byMisplacedPath = new LinkedHashMap<>();
+
   private KeyCatalog(Stream<Key<?>> keys) {
     keys.forEach(key -> byFoldedPath.put(key.folded(), key));
+    for (Key<?> key : PeerKeys.all()) {
+      addUnindented(key, "", key.folded());
+      // A value in place of the key's section, as in "tls: true".
+      byMisplacedPath.putIfAbsent(key.folded().substring(0, key.path().lastIndexOf('.')), key);
+      SECTIONS.forEach(other -> byMisplacedPath.put(other + "." + key.folded(), key));
+    }
+  }
+
+  /** Adds the paths that begin with {@code kept} and omit any of the sections in {@code rest}. */
+  private void addUnindented(Key<?> key, String kept, String rest) {
+    byMisplacedPath.putIfAbsent(kept + rest, key);
+    int dot = rest.indexOf('.');
+    if (dot >= 0) {
+      addUnindented(key, kept, rest.substring(dot + 1));
+      addUnindented(key, kept + rest.substring(0, dot + 1), rest.substring(dot + 1));
+    }
+  }
+
+  /** Returns whether a path starts with a top-level section of Hearsay or Fabric. */
+  static boolean isInKnownSection(String path) {
+    return SECTIONS.contains(Key.fold(path).split("\\.", 2)[0]);
   }
 
   /** Returns the catalog of keys from Fabric 1.0 through 3.1. */
@@ -109,7 +145,7 @@ final class KeyCatalog {
    *
    * @param name the key or environment variable
    * @param nearest the most similar known name if {@code name} is misspelled, and empty otherwise
-   * @param misspelled whether the name is probably a misspelling of {@code nearest}
+   * @param misspelled whether the name is probably {@code nearest}, misspelled or misplaced
    */
   record Unknown(String name, String nearest, boolean misspelled) {}
 
@@ -117,7 +153,14 @@ final class KeyCatalog {
    * Describes an unrecognized key in a file. Returns empty if Fabric or Hearsay recognizes the key.
    */
   Optional<Unknown> unknown(String path) {
-    return find(path).isPresent() || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
+    Key<?> meant = byMisplacedPath.get(Key.fold(path));
+    if (meant != null && find(path).isEmpty()) {
+      return Optional.of(new Unknown(path, meant.path(), true));
+    }
+    // Unlike the environment variables that override it, the old logging section is not reported.
+    return find(path).isPresent()
+            || isIn("logging.", path, ".")
+            || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
         ? Optional.empty()
         : Optional.of(unknown(path, HEARSAY_SECTION, all().stream().map(Key::path).toList()));
   }

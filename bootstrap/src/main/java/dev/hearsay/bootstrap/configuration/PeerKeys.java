@@ -54,7 +54,7 @@ final class PeerKeys {
 
   // ---- TLS ----
 
-  static final Key<Boolean> TLS_ENABLED = bool("peer.tls.enabled", false);
+  static final Key<Boolean> TLS_ENABLED = key("peer.tls.enabled", ValueParser.EXPLICIT, false);
   static final Key<String> TLS_CERT = text("peer.tls.cert.file", "");
   static final Key<String> TLS_KEY = text("peer.tls.key.file", "");
   static final Key<String> TLS_ROOT_CERT = text("peer.tls.rootcert.file", "");

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Reads a node's configuration from a file in the format of Fabric's {@code core.yaml}, with
  * overrides from environment variables such as {@code CORE_PEER_GOSSIP_BOOTSTRAP}.
  *
- * <p>The reader reports unused environment variables, as well as unused keys in the sections that
- * this version reads. An unknown name that resembles a known one is treated as a misspelling and
- * causes an error. Relative paths are resolved against the file's directory.
+ * <p>The reader reports unused keys and environment variables, except for those that configure
+ * other parts of a Fabric peer. An unknown name that resembles a known one, or a known key at the
+ * wrong level, causes an error. Relative paths are resolved against the file's directory.
  */
 public final class PeerSettingsReader {
   private final Map<String, String> environment;

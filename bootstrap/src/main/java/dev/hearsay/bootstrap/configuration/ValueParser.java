@@ -54,6 +54,10 @@ interface ValueParser<T> {
   /** A boolean in any spelling that YAML or Fabric allows, such as true, on, or yes. */
   ValueParser<Boolean> BOOLEAN = ValueParser::bool;
 
+  /** Like {@link #BOOLEAN}, but an empty string is an error instead of false. */
+  ValueParser<Boolean> EXPLICIT =
+      raw -> trimmed(raw).isEmpty() ? new Invalid<>("it is empty", "use true or false") : bool(raw);
+
   /**
    * Like {@link #TEXT}, but returns every boolean as {@code on} or {@code off}. Tools such as Helm
    * rewrite those two words as true and false.

@@ -12,7 +12,8 @@ import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +25,8 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads a YAML file and converts the sections that this version uses into entries, indexed by
- * {@link Key#folded} path. Keys without a value are treated as absent. If a key occurs twice with
- * different capitalization, the last one wins.
+ * The values in a YAML file, each with the dotted path of its key. A dotted key therefore equals
+ * the nested keys that it spells. Keys without a value are treated as absent.
  */
 final class YamlFile {
   static final String BACKSLASH_ADVICE =
@@ -35,7 +35,7 @@ final class YamlFile {
 
   private static final int MAX_BYTES = 1 << 20;
 
-  /** The maximum length of a key's path. This is more than twice the length of any known key. */
+  /** A section with a longer path is kept as one value. No known key is half as long. */
   private static final int MAX_PATH = 200;
 
   /**
@@ -48,36 +48,46 @@ final class YamlFile {
           "(?m)^(?:[ \\t-]*[\\w.]+:)?["
               + " \\t-]*([\\u00a0\\u2007\\u200b\\u202f\\u2060\\u3000\\u2018-\\u201f\\ufeff])");
 
-  private static final Set<String> SECTIONS = Set.of("peer", "operations", "metrics", "hearsay");
-
   private final String source;
-  private final Map<String, ConfigEntry> entries = new LinkedHashMap<>();
+  private final List<ConfigEntry> entries = new ArrayList<>();
+  private final Set<String> anchorHolders = new LinkedHashSet<>();
 
   private YamlFile(String source) {
     this.source = source;
   }
 
   /**
-   * Returns the entries in {@code file}, in file order.
+   * Reads {@code file}.
    *
    * @throws SetupException if the file cannot be read, exceeds 1 MiB or the limits of {@link
    *     BoundedYaml}, or is not a YAML document with sections
    */
-  static Map<String, ConfigEntry> read(Path file) {
+  static YamlFile read(Path file) {
     return read(file, bytes(file));
   }
 
-  /**
-   * Returns the entries like {@link #read(Path)}, for a file whose content has already been read.
-   */
-  static Map<String, ConfigEntry> read(Path file, byte[] content) {
+  /** Works like {@link #read(Path)}, for a file whose content has already been read. */
+  static YamlFile read(Path file, byte[] content) {
     YamlFile yaml = new YamlFile(file.toString());
     switch (yaml.parse(content)) {
       case null -> throw yaml.error("the file is empty; begin with a 'peer:' section", null);
       case Map<?, ?> top -> yaml.addTop(top);
       case Object other -> throw yaml.error("there are no sections; begin with 'peer:'", null);
     }
-    return yaml.entries;
+    return yaml;
+  }
+
+  /** Returns the values in file order, except for those of {@link #anchorHolders}. */
+  List<ConfigEntry> entries() {
+    return List.copyOf(entries);
+  }
+
+  /**
+   * Returns the top-level keys that are outside the known sections and define an anchor. Such a key
+   * may have any name, because its values take effect only through aliases.
+   */
+  List<String> anchorHolders() {
+    return List.copyOf(anchorHolders);
   }
 
   private static byte[] bytes(Path file) {
@@ -102,7 +112,7 @@ final class YamlFile {
     String text = decode(file);
     rejectTypographic(text);
     try {
-      return BoundedYaml.load(text);
+      return BoundedYaml.load(text, anchorHolders::add);
     } catch (MarkedYamlEngineException e) {
       String where =
           e.getProblemMark().map(mark -> "line " + (mark.getLine() + 1) + ": ").orElse("");
@@ -136,10 +146,10 @@ final class YamlFile {
   }
 
   private void addTop(Map<?, ?> top) {
+    anchorHolders.removeIf(key -> !top.containsKey(key) || KeyCatalog.isInKnownSection(key));
     top.forEach((name, value) -> {
-      String section = Key.fold(String.valueOf(name));
-      if (SECTIONS.contains(section)) {
-        add(section, value);
+      if (!anchorHolders.contains(String.valueOf(name))) {
+        add(String.valueOf(name), value);
       }
     });
   }
@@ -147,12 +157,9 @@ final class YamlFile {
   private void add(String path, @Nullable Object value) {
     switch (value) {
       case null -> {}
-      case Map<?, ?> deep when path.length() > MAX_PATH ->
-          throw error(path.substring(0, MAX_PATH) + "… is too long for a key; remove it", null);
-      case Map<?, ?> section -> section.forEach((name, below) -> add(path + "." + name, below));
-      case List<?> list when list.contains(null) ->
-          throw error(path + " has an empty element; remove it", null);
-      case Object raw -> entries.put(Key.fold(path), new ConfigEntry(source, path, raw));
+      case Map<?, ?> section when path.length() <= MAX_PATH ->
+          section.forEach((name, below) -> add(path + "." + name, below));
+      case Object raw -> entries.add(new ConfigEntry(source, path, raw));
     }
   }
 

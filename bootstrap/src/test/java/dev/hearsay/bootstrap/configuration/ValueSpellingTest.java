@@ -110,7 +110,8 @@ final class ValueSpellingTest {
   private static void assertMeans(Key<?> key, String value, Object expected) {
     Map<String, String> environment = Map.of(key.variable(), value.toUpperCase(Locale.ROOT));
     Object fromFile = inFile(key, value).get(key);
-    Object fromEnvironment = new ConfigValues(FILE, Map.of(), environment).get(key);
+    Object fromEnvironment =
+        new ConfigValues(FILE, YamlFile.read(FILE, "peer:".getBytes(UTF_8)), environment).get(key);
     assertThat(List.of(fromFile, fromEnvironment)).as(key.path()).containsOnly(expected);
   }
 

@@ -27,7 +27,10 @@ class YamlFileTest {
 
   private ConfigEntry entry(byte[] content, String path) throws IOException {
     Path file = Files.write(folder.resolve("core.yaml"), content);
-    return YamlFile.read(file).getOrDefault(path, new ConfigEntry("", "", "absent"));
+    return YamlFile.read(file).entries().stream()
+        .filter(entry -> entry.name().equalsIgnoreCase(path))
+        .findFirst()
+        .orElse(new ConfigEntry("", "", "absent"));
   }
 
   @Test
