@@ -72,9 +72,33 @@ annotations:
 {{- $size -}}
 {{- end -}}
 
+{{/* Copies the settings in .from into .to, and replaces each dotted key with nested keys. */}}
+{{- define "hearsay.nest" -}}
+{{- range $key, $value := .from -}}
+{{- if contains "." $key -}}
+{{- $parts := splitn "." 2 $key -}}
+{{- include "hearsay.nest" (dict "from" (dict $parts._0 (dict $parts._1 $value)) "to" $.to) -}}
+{{- else if kindIs "map" $value -}}
+{{- $_ := set $.to $key (get $.to $key | default dict) -}}
+{{- include "hearsay.nest" (dict "from" $value "to" (get $.to $key)) -}}
+{{- else if and (hasKey $.to $key) (ne (toJson $value) (get $.to $key | toJson)) -}}
+{{- fail (printf "config sets %s twice, to different values; remove one" $key) -}}
+{{- else -}}
+{{- $_ := set $.to $key $value -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The config value without dotted keys, so that it merges with the chart's settings. */}}
+{{- define "hearsay.config" -}}
+{{- $config := dict -}}
+{{- include "hearsay.nest" (dict "from" .Values.config "to" $config) -}}
+{{- toJson $config -}}
+{{- end -}}
+
 {{/* Whether the operations endpoint uses TLS: "true" or an empty string. */}}
 {{- define "hearsay.operationsTls" -}}
-{{- if eq (dig "operations" "tls" "enabled" false (.Values.config | default dict) | toString) "true" }}true{{ end -}}
+{{- if eq (dig "operations" "tls" "enabled" false (include "hearsay.config" . | fromJson) | toString) "true" }}true{{ end -}}
 {{- end -}}
 
 {{/* The settings that follow from the values, and that the config value can override. */}}
@@ -113,7 +137,7 @@ hearsay:
 {{- define "hearsay.coreYaml" -}}
 {{- $defaults := include "hearsay.defaultSettings" . | fromYaml -}}
 {{- $fixed := include "hearsay.fixedSettings" . | fromYaml -}}
-{{- mergeOverwrite $defaults (.Values.config | default dict | deepCopy) $fixed | toYaml -}}
+{{- mergeOverwrite $defaults (include "hearsay.config" . | fromJson) $fixed | toYaml -}}
 {{- end -}}
 
 {{/* The config.yaml of the MSP directory, which a Secret in cert-manager's layout does not contain. */}}
