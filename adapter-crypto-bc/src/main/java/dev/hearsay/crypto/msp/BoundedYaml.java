@@ -144,8 +144,7 @@ public final class BoundedYaml implements Parser {
   @Override
   public Event next() {
     Event event = parser.next();
-    boolean isAlias = event instanceof AliasEvent;
-    if (!isAlias && event instanceof NodeEvent node && node.getAnchor().isPresent()) {
+    if (event instanceof NodeEvent n && n.getAnchor().isPresent() && !(n instanceof AliasEvent)) {
       var belowRoot = open.reversed().stream().skip(1).findFirst();
       anchorHolders.accept(belowRoot.map(section -> section.key).orElse(lastScalar));
     }

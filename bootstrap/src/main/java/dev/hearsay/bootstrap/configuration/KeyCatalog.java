@@ -96,12 +96,14 @@ final class KeyCatalog {
           "peer.deliveryclient.policy");
 
   private final Map<String, Key<?>> byFoldedPath = new LinkedHashMap<>();
+  private final List<String> paths;
 
   /** The used keys, by each folded path that wrong indentation can give them. */
   private final Map<String, Key<?>> byMisplacedPath = new LinkedHashMap<>();
 
   private KeyCatalog(Stream<Key<?>> keys) {
     keys.forEach(key -> byFoldedPath.put(key.folded(), key));
+    paths = all().stream().map(Key::path).toList();
     for (Key<?> key : PeerKeys.all()) {
       addUnindented(key, "", key.folded());
       // A value in place of the key's section, as in "tls: true".
@@ -158,11 +160,10 @@ final class KeyCatalog {
       return Optional.of(new Unknown(path, meant.path(), true));
     }
     // Unlike the environment variables that override it, the old logging section is not reported.
-    return find(path).isPresent()
-            || isIn("logging.", path, ".")
-            || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
+    boolean isKnown = find(path).isPresent() || isIn("logging.", path, ".");
+    return isKnown || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
         ? Optional.empty()
-        : Optional.of(unknown(path, HEARSAY_SECTION, all().stream().map(Key::path).toList()));
+        : Optional.of(unknown(path, HEARSAY_SECTION, paths));
   }
 
   /**
