@@ -38,14 +38,23 @@ class GossipSectionTest extends ConfigFixture {
     return config.read(yaml).node();
   }
 
+  /** Ignores the records of which timeouts were set, because the reader sets them all. */
+  private static void assertSameValues(Record actual, Record expected) {
+    assertThat(actual)
+        .usingRecursiveComparison()
+        .ignoringFields(
+            "isExpirationSet", "isReconnectSet", "isMemorySet", "isTtlSet", "blocks.isTtlSet")
+        .isEqualTo(expected);
+  }
+
   @Test
   void withoutConfigurationTheDefaultsOfANodeApply() {
     NodeSettings settings = read("peer: {}");
 
-    assertThat(settings.discovery()).isEqualTo(DEFAULTS.discovery());
+    assertSameValues(settings.discovery(), DEFAULTS.discovery());
     assertThat(settings.push()).isEqualTo(DEFAULTS.push());
     assertThat(settings.trust()).isEqualTo(DEFAULTS.trust());
-    assertThat(settings.channels()).isEqualTo(DEFAULTS.channels());
+    assertSameValues(settings.channels(), DEFAULTS.channels());
     assertThat(settings.service()).isEqualTo(DEFAULTS.service());
     assertThat(settings.connections())
         .usingRecursiveComparison()
@@ -65,12 +74,12 @@ class GossipSectionTest extends ConfigFixture {
   void timesWithoutAKeyFollowTheConfiguredTimesThatTheyDependOn() {
     NodeSettings fast = read(TEN_TIMES_FASTER);
 
-    assertThat(fast.discovery()).isEqualTo(DEFAULTS.discovery().faster(10));
+    assertSameValues(fast.discovery(), DEFAULTS.discovery().faster(10));
     assertThat(fast.trust().pull()).isEqualTo(DEFAULTS.trust().pull().faster(10));
     assertThat(fast.channels().publishStateInfoInterval()).isEqualTo(Duration.ofMillis(400));
     assertThat(fast.channels().announcement())
         .isEqualTo(DEFAULTS.channels().announcement().faster(10));
-    assertThat(fast.channels().blocks()).isEqualTo(DEFAULTS.channels().blocks().faster(10));
+    assertSameValues(fast.channels().blocks(), DEFAULTS.channels().blocks().faster(10));
     assertThat(fast.connections().dialing().firstBackOff())
         .isEqualTo(DEFAULTS.connections().dialing().firstBackOff().dividedBy(10));
     assertThat(fast.connections().dialing().longestBackOff()).isEqualTo(Duration.ofMillis(2_500));

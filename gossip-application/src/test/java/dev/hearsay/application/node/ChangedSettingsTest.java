@@ -41,13 +41,26 @@ class ChangedSettingsTest {
     RecordComponent[] components = defaults.getClass().getRecordComponents();
     Record settings = defaults;
     for (int i = 0; i < components.length; i++) {
+      if (isFlag(components[i])) {
+        continue;
+      }
       Object[] expected = values(settings);
       expected[i] = other(expected[i]);
 
       settings = with(settings, components[i].getName(), expected[i]);
 
-      assertThat(values(settings)).containsExactly(expected);
+      Object[] actual = values(settings);
+      for (int j = 0; j < components.length; j++) {
+        if (!isFlag(components[j])) {
+          assertThat(actual[j]).as(components[j].getName()).isEqualTo(expected[j]);
+        }
+      }
     }
+  }
+
+  /** Returns whether a component only records that a timeout was set. */
+  private static boolean isFlag(RecordComponent component) {
+    return component.getName().startsWith("is") && component.getName().endsWith("Set");
   }
 
   /** Calls {@code settings.with(values -> values.name = value)}. */

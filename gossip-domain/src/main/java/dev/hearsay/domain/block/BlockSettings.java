@@ -3,9 +3,8 @@ package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.domain.pull.PullSettings;
-import dev.hearsay.domain.time.Timeouts;
+import dev.hearsay.domain.time.DerivedTimeout;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -19,9 +18,15 @@ import java.util.function.Consumer;
  * @param rememberedNumbers the maximum number of runs to track, where a run is a sequence of
  *     consecutive delivered blocks between gaps; beyond this limit, the lowest missing blocks are
  *     skipped
+ * @param isTtlSet whether the application has set the time to live of stored blocks
  */
 public record BlockSettings(
-    PullSettings pull, Duration gapTimeout, Store store, Checks checks, int rememberedNumbers) {
+    PullSettings pull,
+    Duration gapTimeout,
+    Store store,
+    Checks checks,
+    int rememberedNumbers,
+    boolean isTtlSet) {
 
   private static final int PULL_INTERVALS_PER_TTL = 100;
   private static final int PULL_INTERVALS_UNTIL_LOST = 3;
@@ -48,6 +53,10 @@ public record BlockSettings(
       Require.positive("ttl", ttl);
       Require.that(
           maxBlockCount >= 0, "maxBlockCount", maxBlockCount, "be 0 for no limit, or more");
+    }
+
+    private Store withTtl(Duration other) {
+      return new Store(maxBytes, other, maxBlockCount);
     }
   }
 
@@ -121,19 +130,12 @@ public record BlockSettings(
     Builder values = new Builder();
     values.pull = pull;
     values.gapTimeout = gapTimeout;
-    values.store = store;
+    values.store = store.withTtl(values.ttl.offer(store.ttl(), isTtlSet));
     values.checks = checks;
     values.rememberedNumbers = rememberedNumbers;
     change.accept(values);
-    Duration ttl =
-        Timeouts.follow(
-            store.ttl(),
-            values.store.ttl(),
-            List.of(new Builder().store.ttl(), storeFor(pull).ttl()),
-            storeFor(values.pull).ttl());
-    if (!values.pull.pullInterval().equals(pull.pullInterval())) {
-      values.store = new Store(values.store.maxBytes(), ttl, values.store.maxBlockCount());
-    }
+    values.store =
+        values.store.withTtl(values.ttl.resolve(values.store.ttl(), storeFor(values.pull).ttl()));
     return values.build();
   }
 
@@ -147,8 +149,7 @@ public record BlockSettings(
     return with(faster -> {
       faster.pull = pull.faster(factor);
       faster.gapTimeout = gapTimeout.dividedBy(factor);
-      faster.store =
-          new Store(store.maxBytes(), store.ttl().dividedBy(factor), store.maxBlockCount());
+      faster.store = store.withTtl(faster.ttl.offer(store.ttl().dividedBy(factor), isTtlSet));
     });
   }
 
@@ -165,11 +166,12 @@ public record BlockSettings(
     public Store store = storeFor(pull);
     public Checks checks = Checks.defaults();
     public int rememberedNumbers = 100_000;
+    private final DerivedTimeout ttl = new DerivedTimeout();
 
     private Builder() {}
 
     private BlockSettings build() {
-      return new BlockSettings(pull, gapTimeout, store, checks, rememberedNumbers);
+      return new BlockSettings(pull, gapTimeout, store, checks, rememberedNumbers, ttl.isSet());
     }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.limit.Require;
 import java.util.function.Consumer;
 
@@ -18,10 +19,8 @@ import java.util.function.Consumer;
  * @param maxUnknownBytes the maximum total size of the StateInfos kept for channels that the node
  *     has not joined
  * @param maxLeaders the maximum number of authors of leadership messages per channel
- * @param maxRequests the maximum number of peers per channel with an outstanding snapshot request
- * @param maxReverifications the maximum number of StateInfos per channel that are reverified
- *     concurrently
  */
+@InternalApi
 public record ChannelLimits(
     int maxChannels,
     int maxStateInfos,
@@ -31,9 +30,10 @@ public record ChannelLimits(
     long maxSnapshotBytes,
     int maxUnknownStateInfos,
     long maxUnknownBytes,
-    int maxLeaders,
-    int maxRequests,
-    int maxReverifications) {
+    int maxLeaders) {
+
+  /** The maximum number of peers per channel with an outstanding snapshot request. */
+  static final int MAX_REQUESTS = 4_096;
 
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
@@ -53,8 +53,6 @@ public record ChannelLimits(
     Require.positive("maxUnknownStateInfos", maxUnknownStateInfos);
     Require.positive("maxUnknownBytes", maxUnknownBytes);
     Require.positive("maxLeaders", maxLeaders);
-    Require.positive("maxRequests", maxRequests);
-    Require.positive("maxReverifications", maxReverifications);
   }
 
   /** Returns the default limits, which allow 1,000 channels with up to 20,000 peers each. */
@@ -77,8 +75,6 @@ public record ChannelLimits(
     values.maxUnknownStateInfos = maxUnknownStateInfos;
     values.maxUnknownBytes = maxUnknownBytes;
     values.maxLeaders = maxLeaders;
-    values.maxRequests = maxRequests;
-    values.maxReverifications = maxReverifications;
     change.accept(values);
     return values.build();
   }
@@ -94,8 +90,6 @@ public record ChannelLimits(
     public int maxUnknownStateInfos = 20_000;
     public long maxUnknownBytes = 16L * MIB;
     public int maxLeaders = 1_000;
-    public int maxRequests = 4_096;
-    public int maxReverifications = 128;
 
     private Builder() {}
 
@@ -109,9 +103,7 @@ public record ChannelLimits(
           maxSnapshotBytes,
           maxUnknownStateInfos,
           maxUnknownBytes,
-          maxLeaders,
-          maxRequests,
-          maxReverifications);
+          maxLeaders);
     }
   }
 }

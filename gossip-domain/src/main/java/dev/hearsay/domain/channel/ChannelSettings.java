@@ -3,9 +3,8 @@ package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.limit.Require;
-import dev.hearsay.domain.time.Timeouts;
+import dev.hearsay.domain.time.DerivedTimeout;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +24,7 @@ import java.util.function.Consumer;
  * @param announcement when the ledger height is published early
  * @param blocks how each channel's blocks are stored and pulled
  * @param limits the count and size limits
+ * @param isMemorySet whether the application has set {@code unknownChannelMemory}
  */
 public record ChannelSettings(
     Duration publishStateInfoInterval,
@@ -38,7 +38,8 @@ public record ChannelSettings(
     Duration unknownChannelMemory,
     AnnouncementSettings announcement,
     BlockSettings blocks,
-    ChannelLimits limits) {
+    ChannelLimits limits,
+    boolean isMemorySet) {
 
   private static final int INTERVALS_REMEMBERED = 100;
 
@@ -92,21 +93,15 @@ public record ChannelSettings(
     values.membershipTrackerInterval = membershipTrackerInterval;
     values.sweepInterval = sweepInterval;
     values.leadershipMemory = leadershipMemory;
-    values.unknownChannelMemory = unknownChannelMemory;
+    values.unknownChannelMemory = values.memory.offer(unknownChannelMemory, isMemorySet);
     values.announcement = announcement;
     values.blocks = blocks;
     values.limits = limits;
     change.accept(values);
-    if (!values.publishStateInfoInterval.equals(publishStateInfoInterval)) {
-      values.unknownChannelMemory =
-          Timeouts.follow(
-              unknownChannelMemory,
-              values.unknownChannelMemory,
-              List.of(
-                  new Builder().unknownChannelMemory,
-                  publishStateInfoInterval.multipliedBy(INTERVALS_REMEMBERED)),
-              values.publishStateInfoInterval.multipliedBy(INTERVALS_REMEMBERED));
-    }
+    values.unknownChannelMemory =
+        values.memory.resolve(
+            values.unknownChannelMemory,
+            values.publishStateInfoInterval.multipliedBy(INTERVALS_REMEMBERED));
     return values.build();
   }
 
@@ -120,7 +115,8 @@ public record ChannelSettings(
       faster.membershipTrackerInterval = membershipTrackerInterval.dividedBy(factor);
       faster.sweepInterval = sweepInterval.dividedBy(factor);
       faster.leadershipMemory = leadershipMemory.dividedBy(factor);
-      faster.unknownChannelMemory = unknownChannelMemory.dividedBy(factor);
+      faster.unknownChannelMemory =
+          faster.memory.offer(unknownChannelMemory.dividedBy(factor), isMemorySet);
       faster.announcement = announcement.faster(factor);
       faster.blocks = blocks.faster(factor);
     });
@@ -150,6 +146,7 @@ public record ChannelSettings(
     public AnnouncementSettings announcement = AnnouncementSettings.defaults();
     public BlockSettings blocks = BlockSettings.defaults();
     public ChannelLimits limits = ChannelLimits.defaults();
+    private final DerivedTimeout memory = new DerivedTimeout();
 
     private Builder() {}
 
@@ -166,7 +163,8 @@ public record ChannelSettings(
           unknownChannelMemory,
           announcement,
           blocks,
-          limits);
+          limits,
+          memory.isSet());
     }
   }
 }

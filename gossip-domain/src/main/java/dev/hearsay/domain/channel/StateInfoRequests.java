@@ -59,7 +59,7 @@ final class StateInfoRequests {
     this.timers = services.timers();
     this.randomness = services.randomness();
     this.request = new StateInfoPullRequest(mac);
-    this.asked = new OpenRequests<>(node.settings().snapshotTimeout(), node.limits().maxRequests());
+    this.asked = new OpenRequests<>(node.settings().snapshotTimeout(), ChannelLimits.MAX_REQUESTS);
   }
 
   // ---- rounds

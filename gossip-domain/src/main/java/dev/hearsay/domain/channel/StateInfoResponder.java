@@ -62,7 +62,7 @@ final class StateInfoResponder {
         RateLimiter.every(
             node.settings().requestStateInfoInterval().dividedBy(ANSWERS_PER_INTERVAL),
             BURST,
-            node.limits().maxRequests());
+            ChannelLimits.MAX_REQUESTS);
     this.policy = new DisclosurePolicy(node.self().org());
     this.emptySnapshot = encode(List.of());
   }

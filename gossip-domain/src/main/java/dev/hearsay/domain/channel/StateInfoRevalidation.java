@@ -25,6 +25,9 @@ import java.util.SequencedSet;
  */
 final class StateInfoRevalidation {
 
+  /** The maximum number of StateInfos that are reverified concurrently. */
+  private static final int MAX_RUNNING = 128;
+
   private final ChannelSession session;
   private final ChannelContext node;
   private final Rejections rejections;
@@ -51,7 +54,7 @@ final class StateInfoRevalidation {
 
   /** Continues reverification, and retries StateInfos that were rejected because of overload. */
   void proceed(Now now) {
-    while (running < node.limits().maxReverifications() && !pending.isEmpty()) {
+    while (running < MAX_RUNNING && !pending.isEmpty()) {
       PkiId author = pending.removeFirst();
       store.get(author).ifPresent(entry -> verify(entry, now));
     }

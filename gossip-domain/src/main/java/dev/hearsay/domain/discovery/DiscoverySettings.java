@@ -2,9 +2,8 @@
 package dev.hearsay.domain.discovery;
 
 import dev.hearsay.domain.limit.Require;
-import dev.hearsay.domain.time.Timeouts;
+import dev.hearsay.domain.time.DerivedTimeout;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +24,8 @@ import java.util.function.Consumer;
  *     queried when some member's heartbeats are overdue
  * @param responseTimeout how long a seed may take to respond to a membership request
  * @param limits the count and size limits
+ * @param isExpirationSet whether the application has set {@code aliveExpirationTimeout}
+ * @param isReconnectSet whether the application has set {@code reconnectInterval}
  */
 public record DiscoverySettings(
     Duration aliveTimeInterval,
@@ -36,7 +37,9 @@ public record DiscoverySettings(
     Duration pullInterval,
     int pullPeerNum,
     Duration responseTimeout,
-    DiscoveryLimits limits) {
+    DiscoveryLimits limits,
+    boolean isExpirationSet,
+    boolean isReconnectSet) {
 
   private static final int HEARTBEAT_BATCHES_PER_INTERVAL = 20;
   private static final int HEARTBEATS_PER_TIMEOUT = 5;
@@ -84,8 +87,9 @@ public record DiscoverySettings(
   public DiscoverySettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.aliveTimeInterval = aliveTimeInterval;
-    values.aliveExpirationTimeout = aliveExpirationTimeout;
-    values.reconnectInterval = reconnectInterval;
+    values.aliveExpirationTimeout =
+        values.expiration.offer(aliveExpirationTimeout, isExpirationSet);
+    values.reconnectInterval = values.reconnect.offer(reconnectInterval, isReconnectSet);
     values.maxConnectionAttempts = maxConnectionAttempts;
     values.msgExpirationFactor = msgExpirationFactor;
     values.publishCertPeriod = publishCertPeriod;
@@ -94,21 +98,15 @@ public record DiscoverySettings(
     values.responseTimeout = responseTimeout;
     values.limits = limits;
     change.accept(values);
-    Builder defaults = new Builder();
-    if (!values.aliveTimeInterval.equals(aliveTimeInterval)) {
-      values.aliveExpirationTimeout =
-          Timeouts.follow(
-              aliveExpirationTimeout,
-              values.aliveExpirationTimeout,
-              List.of(defaults.aliveExpirationTimeout, timeoutFor(aliveTimeInterval)),
-              timeoutFor(values.aliveTimeInterval));
-      values.reconnectInterval =
-          Timeouts.follow(
-              reconnectInterval,
-              values.reconnectInterval,
-              List.of(defaults.reconnectInterval, aliveExpirationTimeout),
-              values.aliveExpirationTimeout);
-    }
+    values.aliveExpirationTimeout =
+        values.expiration.resolve(
+            values.aliveExpirationTimeout,
+            values.aliveTimeInterval.multipliedBy(HEARTBEATS_PER_TIMEOUT));
+    boolean isSameInterval = values.aliveTimeInterval.equals(aliveTimeInterval);
+    values.reconnectInterval =
+        values.reconnect.resolve(
+            values.reconnectInterval,
+            isSameInterval ? reconnectInterval : values.aliveExpirationTimeout);
     return values.build();
   }
 
@@ -117,22 +115,24 @@ public record DiscoverySettings(
    * for {@code publishCertPeriod}.
    */
   public DiscoverySettings faster(int factor) {
-    return with(faster -> {
-      faster.aliveTimeInterval = aliveTimeInterval.dividedBy(factor);
-      faster.aliveExpirationTimeout = aliveExpirationTimeout.dividedBy(factor);
-      faster.reconnectInterval = reconnectInterval.dividedBy(factor);
-      faster.pullInterval = pullInterval.dividedBy(factor);
-      faster.responseTimeout = responseTimeout.dividedBy(factor);
-    });
+    return new DiscoverySettings(
+        aliveTimeInterval.dividedBy(factor),
+        aliveExpirationTimeout.dividedBy(factor),
+        reconnectInterval.dividedBy(factor),
+        maxConnectionAttempts,
+        msgExpirationFactor,
+        publishCertPeriod,
+        pullInterval.dividedBy(factor),
+        pullPeerNum,
+        responseTimeout.dividedBy(factor),
+        limits,
+        isExpirationSet,
+        isReconnectSet);
   }
 
   /** Returns a copy of these settings with the given limits. */
   public DiscoverySettings withLimits(DiscoveryLimits others) {
     return with(settings -> settings.limits = others);
-  }
-
-  private static Duration timeoutFor(Duration aliveTimeInterval) {
-    return aliveTimeInterval.multipliedBy(HEARTBEATS_PER_TIMEOUT);
   }
 
   /** Returns the interval between checks for members whose heartbeats have timed out. */
@@ -165,6 +165,8 @@ public record DiscoverySettings(
     public int pullPeerNum = 3;
     public Duration responseTimeout = Duration.ofSeconds(5);
     public DiscoveryLimits limits = DiscoveryLimits.defaults();
+    private final DerivedTimeout expiration = new DerivedTimeout();
+    private final DerivedTimeout reconnect = new DerivedTimeout();
 
     private Builder() {}
 
@@ -179,7 +181,9 @@ public record DiscoverySettings(
           pullInterval,
           pullPeerNum,
           responseTimeout,
-          limits);
+          limits,
+          expiration.isSet(),
+          reconnect.isSet());
     }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.limit.Require;
 import java.util.function.Consumer;
 
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
  * @param maxRequestsPerHello the maximum number of requests that this node sends or accepts after
  *     one {@code hello} message
  */
+@InternalApi
 public record PullLimits(
     int maxDigests,
     int maxDigestBytes,
