@@ -19,12 +19,16 @@ import com.google.inject.util.Modules;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.domain.FeatureSettings;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.StateInfoFlag;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -47,6 +51,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class AssemblyTest {
@@ -69,12 +75,15 @@ class AssemblyTest {
   }
 
   private NodeStartup assemble(List<Module> adapters) {
+    return assemble(new NodePlan(NodeSettings.defaults(), HERE, Endpoint.NONE), adapters);
+  }
+
+  private NodeStartup assemble(NodePlan plan, List<Module> adapters) {
     StartupPlan noChannels =
         new StartupPlan(
             List.of(),
             new ChannelManager(List.of()),
             DeliveryClientSettings.defaults(Leadership.NONE));
-    NodePlan plan = new NodePlan(NodeSettings.defaults(), HERE, Endpoint.NONE);
     Module node = new HearsayModule(plan, noChannels, runtime, adapters);
     return Assembly.injector(Modules.combine(node, LedgerModule.none()))
         .getInstance(NodeStartup.class);
@@ -85,6 +94,32 @@ class AssemblyTest {
     try (GossipService service = assemble(List.of(links, new Keyless())).start().service()) {
       assertThat(service.view().self().internalEndpoint()).isEqualTo(HERE);
       assertThat(service.selfMembershipInfo().internalEndpoint().isNone()).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, false",
+    "true, false, true",
+    "false, true, false",
+    "false, false, false"
+  })
+  void nodeHidesOnlyOnRequestAndWithAnExternalEndpoint(
+      boolean isExternal, boolean isListed, boolean hides) {
+    FeatureSettings features =
+        FeatureSettings.defaults().with(values -> values.startsListed = isListed);
+    NodePlan plan =
+        new NodePlan(
+            NodeSettings.defaults().with(features), HERE, isExternal ? HERE : Endpoint.NONE);
+    ChannelId channel = ChannelId.of("trade");
+    ChannelConfig config = new KeylessAuthority("test").newChannel(channel, new OrgId("Org1MSP"));
+
+    try (GossipService service = assemble(plan, List.of(links, new Keyless())).start().service()) {
+      service.joinChan(config).toCompletableFuture().join();
+      service.updateChaincodes(List.of(), channel).toCompletableFuture().join(); // Awaits signing.
+
+      long flags = service.selfChannelInfo(channel).orElseThrow().message().nonce();
+      assertThat(StateInfoFlag.HIDDEN.isSetIn(flags)).isEqualTo(hides);
     }
   }
 

@@ -149,7 +149,6 @@ final class NodeComponents {
                 blockExtension(setup, compression),
                 events,
                 push.strategy().isPrefixTree()));
-    channels.listInServiceDiscovery(settings.features().startsListed(), created);
 
     // What the use cases share.
     PublishBackpressure backpressure =

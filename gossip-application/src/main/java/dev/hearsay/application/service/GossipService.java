@@ -68,11 +68,14 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   CompletionStage<Void> limitStoredBlocks(long maxBytes);
 
   /**
-   * Sets whether Fabric's service discovery lists this node, in all current and future channels. By
-   * default, a node is listed if it has an external endpoint, like a Fabric peer. With {@code
-   * false}, such a node tells Fabric peers that it has left its channels. They then send it no
-   * private data, do not catch up from it, and ignore it in leader elections. The setting has no
-   * effect on a node without an external endpoint, which is never listed.
+   * Sets whether Fabric peers see this node in its current and future channels. Their service
+   * discovery lists a visible node if it has an external endpoint. With {@code false}, the node
+   * tells Fabric peers that it has left its channels. They still exchange blocks with it, but send
+   * it no private data, do not catch up from it, and ignore it in leader elections.
+   *
+   * <p>The gossip service on its own starts hidden, because an endorsement fails if a chosen node
+   * does not acknowledge its private data. An embedded node stores that data, so it starts visible,
+   * and hides only if it has an external endpoint.
    */
   CompletionStage<Void> listInServiceDiscovery(boolean listed);
 

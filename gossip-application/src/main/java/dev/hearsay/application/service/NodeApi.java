@@ -70,17 +70,20 @@ abstract class NodeApi implements CommitService {
   private final int maxMetadataBytes;
   private final int maxChaincodeBytes;
   private final DeliverCallLog deliverCalls;
+  private final boolean startsListed;
 
   /** The number of each channel's joins that have not completed. */
   private final Map<ChannelId, Integer> joining = new ConcurrentHashMap<>();
 
-  private volatile boolean mayBeListed = true;
+  private volatile boolean mayBeListed;
+  private volatile boolean isFullNode;
 
   NodeApi(NodeSettings settings, NodePorts ports, Supplier<Now> clock) {
     this.ports = ports;
     this.ledgers = new Ledgers(clock, ports.metrics());
     this.followed = new FollowedChannels(this, settings.channels().blocks().lossTimeout(), clock);
     this.deliverCalls = new DeliverCallLog(clock);
+    this.startsListed = settings.features().startsListed();
     this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
     this.subscriptions =
@@ -264,8 +267,27 @@ abstract class NodeApi implements CommitService {
 
   @Override
   public CompletionStage<Void> listInServiceDiscovery(boolean listed) {
+    return commands.execute(listing(listed));
+  }
+
+  /**
+   * Declares that this node stores private data, so that it need not hide from Fabric peers. Call
+   * this method before the node joins a channel.
+   */
+  @InternalApi
+  public void listAsFullNode() {
+    isFullNode = true;
+    commands.send(listing(startsListed));
+  }
+
+  /** Discovery never lists an internal node, so hiding a full one would only cost its services. */
+  private Command listing(boolean listed) {
     mayBeListed = listed;
-    return commands.execute(new Command.ListInServiceDiscovery(listed));
+    return new Command.ListInServiceDiscovery(listed || (isFullNode && isInternal()));
+  }
+
+  private boolean isInternal() {
+    return view().self().externalEndpoint().isNone();
   }
 
   /** Returns the log that warns about Deliver calls. */
@@ -276,7 +298,7 @@ abstract class NodeApi implements CommitService {
 
   /** Warns if an SDK mistakes this node for a Fabric peer because service discovery lists it. */
   void onDeliverCall(String remoteHost) {
-    if (mayBeListed && !selfMembershipInfo().externalEndpoint().isNone()) {
+    if (mayBeListed && !isInternal()) {
       deliverCalls.warn(remoteHost);
     }
   }

@@ -180,6 +180,8 @@ public final class RunningNode extends NodeApi implements GossipService {
             heap.applyTo(settings), self, guarded, crypto, listeners, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
     running.commands.send(heap.asCommand());
+    // Endorsers would choose a visible node for private data, which the service does not store.
+    running.commands.send(new Command.ListInServiceDiscovery(false));
     return running;
   }
 

@@ -177,7 +177,7 @@ class CommandEffectsTest {
   private void listInServiceDiscovery(int round) {
     done(node.updateChaincodes(List.of(), CHANNEL)); // Waits for the first StateInfo.
     SignedMessage before = node.selfChannelInfo(CHANNEL).orElseThrow();
-    done(node.listInServiceDiscovery(round % 2 == 0));
+    done(node.listInServiceDiscovery(round % 2 == 1));
 
     assertThat(node.selfChannelInfo(CHANNEL).orElseThrow().message().nonce())
         .isNotEqualTo(before.message().nonce());

@@ -270,11 +270,10 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   /**
    * Sets whether Fabric's service discovery lists this node, in current and future channels.
-   * Initially, it does. A node without an external endpoint is not listed anyway, so it never
-   * hides.
+   * Initially, it does. Otherwise, the node hides from Fabric peers.
    */
   public void listInServiceDiscovery(boolean listed, Now now) {
-    hidden = !listed && !node.self().externalEndpoint().isNone();
+    hidden = !listed;
     if (!stopped) {
       directory.all().forEach(channel -> channel.hide(hidden, now));
     }

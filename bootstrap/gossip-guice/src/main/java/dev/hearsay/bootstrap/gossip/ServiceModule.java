@@ -100,7 +100,7 @@ public final class ServiceModule extends AbstractModule {
 
   /**
    * Sets the address at which other organizations reach the node, if it differs from the endpoint.
-   * An empty string hides the node from other organizations, and from Fabric's service discovery.
+   * An empty string hides the node from other organizations.
    *
    * @throws IllegalArgumentException if the address is neither empty nor in the form {@code
    *     host:port}

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that hide from Fabric's service discovery work together with listed and internal nodes. */
+/** Nodes that hide from Fabric peers work together with each other and with listed nodes. */
 class HiddenNodesTest {
   private static final Duration SEVERAL_INTERVALS = Duration.ofSeconds(15);
 
@@ -58,28 +58,24 @@ class HiddenNodesTest {
     return StateInfoFlag.HIDDEN.isSetIn(view(node).ownStateInfo().orElseThrow().message().nonce());
   }
 
-  /** Hiding would only cost the internal node its private data and its vote. */
   @Test
-  void onlyNodesWithAnExternalEndpointHide() {
+  void nodesHideWithOrWithoutAnExternalEndpoint() {
     simulation.add("listed", ORG1);
 
     join();
 
     assertThat(simulation.nodes())
         .filteredOn(HiddenNodesTest::hides)
-        .containsExactlyInAnyOrder(hidden, alsoHidden);
+        .containsExactlyInAnyOrder(hidden, alsoHidden, internal);
   }
 
   @Test
-  void nodeThatStartsUnlistedHidesUntilTheApplicationListsIt() {
-    SimulatedNode node = simulation.add("unlisted", ORG1);
-    node.configureFeatures(settings -> settings.startsListed = false);
+  void nodeHidesUntilTheApplicationListsIt() {
     join();
-    assertThat(hides(node)).isTrue();
 
-    node.command(new Command.ListInServiceDiscovery(true));
+    hidden.command(new Command.ListInServiceDiscovery(true));
 
-    await(() -> !hides(node));
+    await(() -> !hides(hidden));
   }
 
   @ParameterizedTest

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.domain.FeatureSettings;
 import dev.hearsay.fixtures.LogCapture;
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
@@ -69,6 +71,14 @@ class DeliverWarningTest {
   @Test
   void nodeWithoutAnExternalEndpointDoesNotWarn() {
     try (EmbeddedNode node = builder.externalEndpoint("").start()) {
+      assertThat(warningsAfterTwoCalls(node)).isEmpty();
+    }
+  }
+
+  @Test
+  void nodeThatStartsHiddenDoesNotWarn() {
+    FeatureSettings hidden = FeatureSettings.defaults().with(values -> values.startsListed = false);
+    try (EmbeddedNode node = builder.settings(NodeSettings.defaults().with(hidden)).start()) {
       assertThat(warningsAfterTwoCalls(node)).isEmpty();
     }
   }

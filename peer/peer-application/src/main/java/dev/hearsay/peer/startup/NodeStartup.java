@@ -64,6 +64,7 @@ public record NodeStartup(
   @InternalApi
   public FullNode serve(NodeMaker maker) {
     RunningNode service = gossip.apply(maker);
+    service.listAsFullNode();
     service
         .deliverCallLog()
         .addHint(
