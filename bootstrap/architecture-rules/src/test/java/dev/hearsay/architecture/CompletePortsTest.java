@@ -64,7 +64,9 @@ class CompletePortsTest {
           entry("MessageCryptoService.verifiableFrom", "The block is rejected either way."),
           entry("StreamTransport.settings", "These are the limits of the built-in transports."),
           entry("TransientStore.executor", "The node calls the store on a thread of its own."),
-          entry("TransientStore.isUnused", "Every commit waits for the store."));
+          entry("TransientStore.isUnused", "Every commit waits for the store."),
+          entry("TransientStore.processed", "A start replays more blocks."),
+          entry("TransientStore.resume", "A start replays all blocks whose data is retained."));
 
   /** Every test for an adapter's type, and why a wrapper loses nothing that it could forward. */
   private static final Map<String, String> TYPE_TESTS =

@@ -21,11 +21,11 @@ import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.gossip.WiringCheck;
-import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -138,13 +138,8 @@ public final class HearsayModule extends AbstractModule {
   private static CommitListener listenerOf(PrivateDataHandler handler) {
     return new CommitListener.Ignoring() {
       @Override
-      public void startsAfter(ChannelId channel, long joinBlock) {
-        handler.skippedTo(channel, joinBlock + 1);
-      }
-
-      @Override
-      public void skipped(ChannelId channel, BlockRange blocks) {
-        handler.skippedTo(channel, blocks.to());
+      public void startsAt(ChannelId channel, long height, BlockReader ledger) {
+        handler.resume(channel, height, ledger);
       }
 
       @Override

@@ -69,7 +69,8 @@ import dev.hearsay.domain.identity.IdentitySettings;
  *       more slowly
  *   <tr><td>Private data; blocks waiting for the private data store <td>1/16 each <td>32 MiB each
  *       <td>New data is rejected ({@code overloaded})
- *   <tr><td>Private data of an embedded node without a block log <td>1/16 <td>None <td>Committed data is evicted, and then new data is rejected
+ *   <tr><td>All private data stores of an embedded node <td>1/16 <td>None <td>Files drop their
+ *       caches. In memory, committed data is evicted, and then new data is rejected
  * </table>
  *
  * <p>Three queues have limits of their own, outside this budget: messages other than blocks in send
@@ -124,7 +125,10 @@ public record HeapLimits(long heapBytes) {
     return heapBytes / 32;
   }
 
-  /** Returns the maximum size of each of the two queues in front of the private data store. */
+  /**
+   * Returns the maximum size of each of the two queues in front of the private data store, and the
+   * memory for all stores of an embedded node.
+   */
   public long privateData() {
     return heapBytes / 16;
   }

@@ -74,7 +74,8 @@ public interface TransientStore extends AutoCloseable {
    * Notifies the store that the node has missed blocks, and thus their purges. From then on, even
    * after a restart, {@link #find} omits the data that was endorsed at a height below {@code next},
    * until its transaction is in block {@code next} or a later one. Such a transaction writes its
-   * data after any purge in the missed blocks.
+   * data after any purge in the missed blocks. The store may ignore a gap that it has {@linkplain
+   * #processed processed} earlier.
    *
    * @param next the number of the first block after the missed ones, unsigned
    */
@@ -91,6 +92,25 @@ public interface TransientStore extends AutoCloseable {
    * @param writeSets the parser that reads the data and removes keys from it
    */
   void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets);
+
+  /**
+   * Records that the store has processed a channel's blocks below {@code height}, including their
+   * purges. The record only shortens the replay after {@link #resume}, so a store may save it much
+   * later. The default records nothing.
+   */
+  default void processed(ChannelId channel, long height) {}
+
+  /**
+   * Returns the first block that the store may have missed, for example in a crash. The node then
+   * reports the blocks from that number on again, as far back as data is retained. A store may call
+   * {@link #skippedTo} itself instead, and return {@code height}. The default is 0, which is safe,
+   * but replays the most blocks whenever the node starts.
+   *
+   * @param height the height of the channel's ledger, unsigned
+   */
+  default long resume(ChannelId channel, long height) {
+    return 0;
+  }
 
   /**
    * Returns whether the store was empty when it was opened, and has not been asked to store any

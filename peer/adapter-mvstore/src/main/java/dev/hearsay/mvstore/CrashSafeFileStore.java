@@ -9,6 +9,7 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.SFChunk;
 import org.h2.mvstore.SingleFileStore;
+import org.h2.mvstore.WriteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,12 @@ class CrashSafeFileStore extends SingleFileStore {
    * next time it writes a chunk.
    */
   private static final String CLEAN_SHUTDOWN = "clean";
+
+  /** The room in a write buffer for H2's own pages, and for the padding of a chunk. */
+  private static final int CHUNK_OVERHEAD_BYTES = 32 << 10;
+
+  /** The bytes that had been read and written when the cache was last cleared. */
+  private long clearedAt;
 
   CrashSafeFileStore() {
     super(new HashMap<>(Map.of("cacheSize", CACHE_MEGABYTES)));
@@ -68,6 +75,27 @@ class CrashSafeFileStore extends SingleFileStore {
     }
     sync();
   }
+
+  /**
+   * Clears the page cache if it may exceed the limit. H2 sizes and measures its cache only in whole
+   * megabytes, but every cached page has been read or written.
+   */
+  void limitCache(long bytes) {
+    long transferred = readBytes.get() + writeBytes.get();
+    if (Math.min(transferred - clearedAt, CACHE_MEGABYTES << 20) > bytes) {
+      setCacheSize(CACHE_MEGABYTES); // This clears the cache.
+      clearedAt = transferred;
+    }
+  }
+
+  /** Returns a buffer for one commit. H2 would keep one of 1 to 4 MiB for each open file. */
+  @Override
+  public WriteBuffer getWriteBuffer() {
+    return new WriteBuffer(getMvStore().getUnsavedMemory() + CHUNK_OVERHEAD_BYTES);
+  }
+
+  @Override
+  public void releaseWriteBuffer(WriteBuffer buffer) {}
 
   /** Keeps the header from reaching the disk before the chunk that it points to. */
   @Override

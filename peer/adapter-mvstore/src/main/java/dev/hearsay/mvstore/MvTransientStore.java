@@ -74,6 +74,7 @@ public final class MvTransientStore implements TransientStore {
   /** The earliest time at which the file may be rewritten again. */
   private long rewriteAt = System.nanoTime();
 
+  private volatile long memoryBytes = Long.MAX_VALUE;
   private volatile boolean wasOpenedEmpty;
   private volatile boolean wasOfferedData;
 
@@ -121,6 +122,16 @@ public final class MvTransientStore implements TransientStore {
     return store;
   }
 
+  /**
+   * Limits the data that this store keeps in memory between calls, for a node with several stores.
+   * Without a limit, a store keeps up to about 8 MiB. Does not wait.
+   */
+  @InternalApi
+  public void limitMemory(long bytes) {
+    memoryBytes = bytes;
+    thread.offer(this::reclaimSpace);
+  }
+
   @InternalApi
   @Override
   public Optional<Consumer<Runnable>> executor() {
@@ -153,26 +164,28 @@ public final class MvTransientStore implements TransientStore {
 
   @Override
   public void committed(ChannelId channel, long block, List<String> txIds) {
-    call(file -> {
-      file.data().committed(channel, block, txIds);
-      return true;
-    });
+    change(file -> file.data().committed(channel, block, txIds));
   }
 
   @Override
   public void skippedTo(ChannelId channel, long next) {
-    call(file -> {
-      file.data().skippedTo(channel, next);
-      return true;
-    });
+    change(file -> file.data().skippedTo(channel, next));
   }
 
   @Override
   public void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
-    call(file -> {
-      file.purge(channel, block, purges, writeSets);
-      return true;
-    });
+    change(file -> file.purge(channel, block, purges, writeSets));
+  }
+
+  /** {@inheritDoc} Never waits or fails. The height is saved with other changes, and on closing. */
+  @Override
+  public void processed(ChannelId channel, long height) {
+    thread.offer(() -> ifOpen(file -> file.data().processed(channel, height)));
+  }
+
+  @Override
+  public long resume(ChannelId channel, long height) {
+    return call(file -> file.data().resume(channel, height));
   }
 
   /** A call that is waiting for its changes to be saved. */
@@ -196,6 +209,13 @@ public final class MvTransientStore implements TransientStore {
     void fail(RuntimeException failure) {
       saved.completeExceptionally(failure);
     }
+  }
+
+  private void change(Consumer<StoreFile> action) {
+    call(file -> {
+      action.accept(file);
+      return true;
+    });
   }
 
   private <T> T call(Function<StoreFile, T> action) {
@@ -246,11 +266,23 @@ public final class MvTransientStore implements TransientStore {
 
   /** Runs as a separate task, so that the calls that have just been saved do not wait for it. */
   private void reclaimSpace() {
+    ifOpen(current -> {
+      current.compact();
+      if (current.shrinkTo(memoryBytes)) {
+        rewriteIfDue(current);
+      } else {
+        file = null;
+        current.close();
+      }
+    });
+  }
+
+  /** Does work that no caller waits for, and that the store can do without. */
+  private void ifOpen(Consumer<StoreFile> work) {
     StoreFile current = file;
     try {
       if (current != null) {
-        current.compact();
-        rewriteIfDue(current);
+        work.accept(current);
       }
     } catch (RuntimeException | Error failure) {
       abandon(); // The next call reopens the file, and reports the problem if it persists.
@@ -325,6 +357,8 @@ public final class MvTransientStore implements TransientStore {
     if (!thread.isShutdown()) {
       thread.execute(() -> {
         closed = true;
+        // A method reference would load H2, which may be missing.
+        ifOpen(open -> open.saveHeights());
         StoreFile last = file;
         file = null;
         if (last != null) {

@@ -252,6 +252,12 @@ final class StoreFile {
     }
   }
 
+  /** Saves the channels' heights, which {@link #save} writes only along with other changes. */
+  void saveHeights() {
+    data.seal();
+    save();
+  }
+
   /**
    * Saves the pending changes if they use too much memory. Call this only when the data is in a
    * consistent state.
@@ -269,6 +275,16 @@ final class StoreFile {
       save();
       disk.compactMoveChunks(CONTENT_PERCENT, STEP_BYTES, store);
     }
+  }
+
+  /**
+   * Trims the caches to fit into the given memory. Returns false if only closing the file helps,
+   * because its only entry is too large. H2 keeps a map's root page in memory.
+   */
+  boolean shrinkTo(long bytes) {
+    disk.limitCache(bytes / 2);
+    data.limitMemory(bytes / 4);
+    return entries.sizeAsLong() > 1 || entries.getRootPage().getMemory() <= bytes;
   }
 
   void close() {

@@ -79,6 +79,54 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
+  void heightIsSavedOnClosingAndEveryThousandBlocksButNotWithEachBlock() throws IOException {
+    Path crashed = temporary.resolve("crashed");
+    try (TransientStore store = open(SPACE)) {
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
+      for (long block = 5; block < 1_200; block++) {
+        store.committed(CHANNEL, block, List.of("other"));
+        store.processed(CHANNEL, block + 1);
+      }
+      assertThat(store.resume(CHANNEL, 2_000)).isEqualTo(1_200);
+      Files.copy(file(), crashed);
+    }
+
+    try (TransientStore stopped = open(SPACE);
+        TransientStore killed = MvTransientStore.open(crashed, SPACE)) {
+      assertThat(stopped.resume(CHANNEL, 2_000)).isEqualTo(1_200);
+      assertThat(killed.resume(CHANNEL, 2_000)).isEqualTo(1_000);
+      assertThat(find(killed, "tx1", "secrets")).hasSize(1);
+    }
+  }
+
+  @Test
+  void channelWithoutDataNeedsNoReplayButWithholdsLateData() {
+    try (TransientStore store = open(SPACE)) {
+      assertThat(store.resume(CHANNEL, 50)).isEqualTo(50);
+
+      store.put(CHANNEL, data("late", "secrets", 49, 100), LONG, WRITES);
+      store.put(CHANNEL, data("new", "secrets", 50, 100), LONG, WRITES);
+
+      assertThat(find(store, "late", "secrets")).isEmpty();
+      assertThat(find(store, "new", "secrets")).hasSize(1);
+    }
+  }
+
+  @Test
+  void gapThatTheStoreHasProcessedHidesNothing() {
+    try (TransientStore store = open(SPACE)) {
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG, WRITES);
+      store.processed(CHANNEL, 20);
+
+      store.skippedTo(CHANNEL, 20);
+      assertThat(find(store, "tx1", "secrets")).hasSize(1);
+
+      store.skippedTo(CHANNEL, 21);
+      assertThat(find(store, "tx1", "secrets")).isEmpty();
+    }
+  }
+
+  @Test
   void storeIsUnusedUntilItGetsDataAndStaysUsedAfterARestart() {
     try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
       store.committed(CHANNEL, 7, List.of("tx0"));

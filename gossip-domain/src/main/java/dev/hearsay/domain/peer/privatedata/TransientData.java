@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +23,9 @@ import java.util.stream.Stream;
 /**
  * Implements the rules that determine which private data a {@link
  * dev.hearsay.domain.port.TransientStore} admits, evicts, and purges. All state except {@link
- * #recent} is in two tables, whose layout is defined by {@link TransientTables}. If an adapter
- * saves both tables together, it can later restore the store from them.
+ * #recent} and {@link #unsavedHeights} is in two tables, whose layout is defined by {@link
+ * TransientTables}. If an adapter saves both tables together, it can later restore the store from
+ * them.
  *
  * <p>Not thread-safe.
  */
@@ -38,6 +40,12 @@ public final class TransientData {
   /** The number of committed transactions to remember in case their data arrives late. */
   private static final int MAX_RECENT = 10_000;
 
+  /** The approximate memory for one of those transactions. */
+  private static final int RECENT_BYTES = 200;
+
+  /** The most blocks of a channel with data that a crash makes the node report again. */
+  private static final int MAX_UNSAVED_BLOCKS = 1_000;
+
   private final TransientTables tables;
   private final long maxBytes;
 
@@ -46,6 +54,9 @@ public final class TransientData {
    * send its data after the transaction is already in a block.
    */
   private final Map<String, Place> recent = BoundedCollections.map(MAX_RECENT);
+
+  /** The heights that wait for {@link #seal}, because most blocks change nothing else. */
+  private final Map<ChannelId, Long> unsavedHeights = new LinkedHashMap<>();
 
   /**
    * Creates an instance that resumes from the current contents of the tables.
@@ -76,6 +87,13 @@ public final class TransientData {
   /** Returns the total size of the stored data, as counted against the limit. */
   public long bytes() {
     return tables.bytes();
+  }
+
+  /** Forgets the oldest of the recent transactions until the others fit into the given memory. */
+  public void limitMemory(long bytes) {
+    while (recent.size() > bytes / RECENT_BYTES) {
+      recent.remove(recent.keySet().iterator().next());
+    }
   }
 
   // ---- adding and finding
@@ -180,9 +198,34 @@ public final class TransientData {
    * Records missed blocks as specified by {@link dev.hearsay.domain.port.TransientStore#skippedTo}.
    */
   public void skippedTo(ChannelId channel, long next) {
-    if (BlockNumbers.isBelow(tables.skippedTo(channel), next)) {
+    if (BlockNumbers.isBelow(nextBlock(channel), next)) {
       tables.rememberSkip(channel, next);
     }
+  }
+
+  /** Records a height as specified by {@link dev.hearsay.domain.port.TransientStore#processed}. */
+  public void processed(ChannelId channel, long height) {
+    unsavedHeights.put(channel, height);
+    if (height % MAX_UNSAVED_BLOCKS == 0 && tables.hasData(channel)) {
+      tables.rememberHeight(channel, height);
+    }
+  }
+
+  /**
+   * Implements {@link dev.hearsay.domain.port.TransientStore#resume}. A channel without data skips
+   * the blocks that it has missed, because their purges concern only data that arrives late.
+   */
+  public long resume(ChannelId channel, long height) {
+    if (!tables.hasData(channel)) {
+      skippedTo(channel, height);
+    }
+    return nextBlock(channel);
+  }
+
+  /** Returns the first block that is neither processed nor skipped. */
+  private long nextBlock(ChannelId channel) {
+    return BlockNumbers.higher(
+        tables.skippedTo(channel), unsavedHeights.getOrDefault(channel, tables.height(channel)));
   }
 
   // ---- purging
@@ -263,8 +306,10 @@ public final class TransientData {
 
   // ---- recovery
 
-  /** Marks the tables as consistent. Call this before saving them. */
+  /** Adds the latest heights, and marks the tables as consistent. Call this before saving them. */
   public void seal() {
+    unsavedHeights.forEach(tables::rememberHeight);
+    unsavedHeights.clear();
     tables.seal();
   }
 

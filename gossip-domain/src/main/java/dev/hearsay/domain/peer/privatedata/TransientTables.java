@@ -36,14 +36,16 @@ import java.util.stream.Stream;
  *   purged    channel, name               block that purged the key, and number of the purge
  *   purge     number                      its index key; the lowest number is forgotten first
  *   skipped   channel                     the first block after the last missed one
+ *   walked    channel                     a height below which all blocks were processed; may lag
  *   total     name                        a counter
  * </pre>
  *
  * <p>The <em>name</em> of a key in a collection is a truncated hash. If the keys that an entry
  * writes are unknown or too numerous, the name of its collection is used instead.
  *
- * <p>All index records except {@code block}, {@code purged} and {@code skipped} can be derived from
- * the data, so {@link #repair} can rebuild them.
+ * <p>All index records except {@code block}, {@code purged}, {@code skipped} and {@code walked} can
+ * be derived from the data, so {@link #repair} can rebuild them. Older releases ignore {@code
+ * walked}, and a missing record means 0.
  */
 final class TransientTables {
 
@@ -64,6 +66,9 @@ final class TransientTables {
   private static final String PURGED = "purged\0";
   private static final String PURGE = "purge\0";
   private static final String SKIPPED = "skipped\0";
+
+  /** Sorts directly after the totals, so that a save rarely writes another page for it. */
+  private static final String WALKED = "walked\0";
 
   /** The index key for the total size of all data. */
   private static final String BYTES = "total\0bytes";
@@ -243,11 +248,24 @@ final class TransientTables {
 
   /** Returns the first block after the last one that the node has missed, or 0. */
   long skippedTo(ChannelId channel) {
-    return index.get(SKIPPED + channel).map(block -> number(block, 0)).orElse(0L);
+    return total(SKIPPED + channel);
   }
 
   void rememberSkip(ChannelId channel, long next) {
     index.put(SKIPPED + channel, digits(next));
+  }
+
+  /** Returns the saved height below which all of a channel's blocks were processed, or 0. */
+  long height(ChannelId channel) {
+    return total(WALKED + channel);
+  }
+
+  void rememberHeight(ChannelId channel, long height) {
+    index.put(WALKED + channel, digits(height));
+  }
+
+  boolean hasData(ChannelId channel) {
+    return keys(index, END + channel + SEPARATOR).findAny().isPresent();
   }
 
   // ---- key names

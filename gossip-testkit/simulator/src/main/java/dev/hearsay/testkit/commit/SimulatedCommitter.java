@@ -22,6 +22,7 @@ import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.commit.CommitListener;
@@ -636,7 +637,7 @@ public final class SimulatedCommitter {
     }
 
     @Override
-    public void startsAfter(ChannelId name, long joinBlock) {}
+    public void startsAt(ChannelId name, long height, BlockReader blocks) {}
 
     @Override
     public void skipped(ChannelId name, BlockRange blocks) {}

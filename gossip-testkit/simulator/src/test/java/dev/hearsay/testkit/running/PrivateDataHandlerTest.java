@@ -66,6 +66,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A node that keeps private data, an endorser that sends them, and a peer that may not have them.
@@ -569,6 +571,17 @@ class PrivateDataHandlerTest {
     }
 
     @Override
+    public List<PrivatePayload> find(
+        ChannelId channel, String txId, String namespace, String collection) {
+      return store.find(channel, txId, namespace, collection);
+    }
+
+    @Override
+    public void skippedTo(ChannelId channel, long next) {
+      store.skippedTo(channel, next);
+    }
+
+    @Override
     public void committed(ChannelId channel, long block, List<String> txIds) {
       if (!works) {
         super.committed(channel, block, txIds);
@@ -595,6 +608,124 @@ class PrivateDataHandlerTest {
     assertThat(store.find(CHANNEL, "tx1", "chaincode", SECRETS))
         .extracting(PrivatePayload::rwset)
         .containsExactly(Bytes.utf8("bob"));
+  }
+
+  private List<Bytes> served(String txId) throws InterruptedException {
+    return request(endorser, digest(txId, 0, 0)).stream()
+        .flatMap(element -> element.payload().stream())
+        .toList();
+  }
+
+  @Test
+  void nothingIsServedWhileAPurgeWaitsAndTheRestAsSoonAsTheStoreWorks() throws Exception {
+    FailingStore failing = new FailingStore(store);
+    PrivateDataHandler handler = handle(failing);
+    done(push(CHANNEL, data("tx1", "alice bob")));
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("alice bob"));
+
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));
+    assertThat(served("tx1")).isEmpty();
+
+    failing.works = true;
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
+  }
+
+  @Test
+  void dataThatArrivesAfterItsPurgeWasDiscardedIsNotServed() throws Exception {
+    FailingStore failing = new FailingStore(store);
+    PrivateDataHandler handler = handle(failing);
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1,tx2 alice"));
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx,".repeat(300_000)));
+    failing.works = true;
+    handler.committed(CHANNEL, 11, Bytes.utf8("tx3"));
+
+    done(push(CHANNEL, data("tx1", "alice")));
+
+    assertThat(served("tx1")).isEmpty();
+  }
+
+  /** A ledger of height 12, in which block 9 has tx1 and block 10 purges one of its keys. */
+  private static Optional<Bytes> read(long number) {
+    return Optional.of(Bytes.utf8(number == 9 ? "tx1" : number == 10 ? "tx2 alice" : "other"));
+  }
+
+  /** Stores the data of tx1, and reports the blocks from 5 up to a height. */
+  private void runUpTo(long height) {
+    try (PrivateDataHandler handler = handle(store)) {
+      done(push(CHANNEL, data("tx1", "alice bob")));
+      for (long number = 5; number < height; number++) {
+        handler.committed(CHANNEL, number, read(number).orElseThrow());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {6, 10, 11, 12})
+  void restartReplaysOnlyTheBlocksThatTheStoreHasMissed(long reached) throws Exception {
+    List<Long> replayed = new CopyOnWriteArrayList<>();
+    runUpTo(reached);
+
+    handle(store)
+        .resume(
+            CHANNEL,
+            12,
+            number -> {
+              replayed.add(number);
+              return read(number);
+            });
+
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
+    assertThat(replayed).isEqualTo(LongStream.range(reached, 12).boxed().toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {10, 11})
+  void missedBlockThatTheLedgerLacksCountsAsSkipped(long lacking) throws Exception {
+    runUpTo(10);
+
+    handle(store).resume(CHANNEL, 12, number -> read(number).filter(_ -> number != lacking));
+
+    assertThat(served("tx1")).isEmpty();
+  }
+
+  @Test
+  void storeThatHasMissedNothingNeedsNoLedger() throws Exception {
+    runUpTo(12);
+
+    handle(store).resume(CHANNEL, 12, _ -> Optional.empty());
+
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
+  }
+
+  @Test
+  void storeThatRecordsNoHeightGetsItsMissedPurgeOnceItWorks() throws Exception {
+    FailingStore failing = new FailingStore(store);
+    runUpTo(10);
+
+    handle(failing).resume(CHANNEL, 12, PrivateDataHandlerTest::read);
+    assertThat(served("tx1")).isEmpty();
+
+    failing.works = true;
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
+  }
+
+  @Test
+  void ledgerThatClosesWithTheHandlerDuringAReplayHidesNoData() throws Exception {
+    runUpTo(10);
+    PrivateDataHandler stopping = handle(store);
+    stopping.resume(
+        CHANNEL,
+        12,
+        _ -> {
+          stopping.close();
+          return Optional.empty();
+        });
+    stopping.committed(CHANNEL, 12, Bytes.utf8("other")); // This waits for the replay.
+
+    handle(store).resume(CHANNEL, 13, PrivateDataHandlerTest::read);
+
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
   }
 
   @Test

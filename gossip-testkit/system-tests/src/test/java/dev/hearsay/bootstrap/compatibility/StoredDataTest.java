@@ -99,6 +99,7 @@ class StoredDataTest {
     try (Ledger ledger = openLedger(directory, genesis);
         TransientStore store = openStore(directory)) {
       assertHasEveryBlock(ledger);
+      assertThat(store.resume(genesis.channel(), HEIGHT)).as("the first block to replay").isZero();
       for (long number = firstApproval; number < firstApproval + 3; number++) {
         String txId = store.txIdAt(genesis.channel(), number, 0).orElseThrow();
         List<PrivatePayload> versions =

@@ -17,6 +17,8 @@ import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -30,8 +32,10 @@ import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.Content.RemotePrivateDataResponse;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.mvstore.MvTransientStore;
 import dev.hearsay.wire.common.MSPPrincipal;
 import dev.hearsay.wire.common.MSPRole;
 import dev.hearsay.wire.common.SignaturePolicy;
@@ -40,13 +44,19 @@ import dev.hearsay.wire.peer.CollectionConfig;
 import dev.hearsay.wire.peer.CollectionConfigPackage;
 import dev.hearsay.wire.peer.CollectionPolicyConfig;
 import dev.hearsay.wire.peer.StaticCollectionConfig;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Private data between the nodes of two organizations, one of which may have them. */
@@ -62,6 +72,9 @@ class NodePrivateDataTest extends NodeFixture {
 
   @BeforeEach
   void configureThreeNodes() {
+    folder
+        .with("peer.gossip.publishStateInfoInterval", "200ms")
+        .with("peer.gossip.requestStateInfoInterval", "200ms");
     Endpoint first = Endpoint.parse(folder.value("peer.gossip.endpoint"));
     channel =
         ChannelFile.named(
@@ -101,11 +114,14 @@ class NodePrivateDataTest extends NodeFixture {
     }
   }
 
+  private NodeBuilder builder(NodeProcess peer) {
+    return EmbeddedNode.member("Org1MSP", folder.peer(1).mspFolder().resolveSibling(""))
+        .endpoint("localhost:0")
+        .bootstrap(peer.service().selfMembershipInfo().address().endpoint().text());
+  }
+
   private EmbeddedNode embed(NodeProcess peer, boolean hasBlockLog) {
-    NodeBuilder node =
-        EmbeddedNode.member("Org1MSP", folder.peer(1).mspFolder().resolveSibling(""))
-            .endpoint("localhost:0")
-            .bootstrap(peer.service().selfMembershipInfo().address().endpoint().text());
+    NodeBuilder node = builder(peer);
     Path genesis = Path.of(channel.source());
     return (hasBlockLog
             ? node.channel(genesis, temporary.resolve("blocks"), block -> {})
@@ -128,11 +144,118 @@ class NodePrivateDataTest extends NodeFixture {
         assertThat(request(one, node.service()))
             .containsExactly(new PrivateDataElement(DIGEST, List.of(RWSET)));
       }
-      await().atMost(TIMEOUT).until(() -> one.service().peersOfChannel(CHANNEL).isEmpty());
+      awaitAlone(one);
 
       try (EmbeddedNode again = embed(one, hasBlockLog)) {
         assertThat(request(one, again.service())).hasSize(hasBlockLog ? 1 : 0);
       }
+    }
+  }
+
+  @Test
+  @org.junit.jupiter.api.Tag("slow")
+  void embeddedNodeWithoutABlockLogKeepsDataInTheDirectoryThatItNames() throws Exception {
+    Path directory = temporary.resolve("private");
+    Path genesis = Path.of(channel.source());
+    try (NodeProcess one = start(endorser)) {
+      try (EmbeddedNode node =
+          builder(one).channel(genesis).privateDataDirectory(directory).start()) {
+        assertThat(directory).doesNotExist();
+        assertThat(push(one, node.service()).successes()).isEqualTo(1);
+      }
+      assertThat(directory.resolve("transientstore.mv")).exists();
+      awaitAlone(one);
+
+      try (EmbeddedNode again =
+          builder(one).privateDataDirectory(directory).channel(genesis).start()) {
+        assertThat(request(one, again.service())).hasSize(1);
+      }
+    }
+  }
+
+  private static void awaitAlone(NodeProcess node) {
+    await().atMost(TIMEOUT).until(() -> node.service().peersOfChannel(CHANNEL).isEmpty());
+  }
+
+  /** A running node of either kind. */
+  private record Keeper(GossipService service, Consumer<MadeBlock> ledger, Runnable stop)
+      implements AutoCloseable {
+    void commit(MadeBlock block) {
+      ledger.accept(block);
+    }
+
+    @Override
+    public void close() {
+      stop.run();
+    }
+  }
+
+  private Keeper startKeeper(NodeProcess peer, boolean isEmbedded) {
+    if (isEmbedded) {
+      EmbeddedNode node = embed(peer, /* hasBlockLog= */ true);
+      return new Keeper(node.service(), block -> node.publish(block.serialized()), node::close);
+    }
+    NodeProcess node = start(keeper);
+    return new Keeper(node.service(), block -> commit(node.service(), block), node::close);
+  }
+
+  private static void commit(GossipService node, MadeBlock block) {
+    node.gossipBlock(CHANNEL, block.number(), block.serialized()).toCompletableFuture().join();
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> node.view().channel(CHANNEL).orElseThrow().ledgerHeight() > block.number());
+  }
+
+  private static Path storeOf(Path directory, boolean isEmbedded) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(file -> file.endsWith(isEmbedded ? "blocks.private" : "transientstore.mv"))
+          .max(Comparator.comparing(file -> file.toFile().length()))
+          .orElseThrow();
+    }
+  }
+
+  /** A crash between a block's commit and its purge leaves the file as it was before the block. */
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  @org.junit.jupiter.api.Tag("slow")
+  void purgeThatTheStoreHasMissedTakesEffectAfterARestart(boolean isEmbedded, boolean crashes)
+      throws Exception {
+    BlockMaker orderer = ordererAfter(channel);
+    MadeBlock writing = orderer.containing(PrivateTransactions.withId(CHANNEL, DIGEST.txId()));
+    MadeBlock purging =
+        orderer.next(PrivateTransactions.purging(DIGEST.namespace(), DIGEST.collection(), "old"));
+    Path beforePurge = temporary.resolve("before");
+    Path store;
+    try (NodeProcess one = start(endorser);
+        Keeper node = startKeeper(one, isEmbedded)) {
+      push(one, node.service(), PrivateTransactions.writing("old", "current"));
+      node.commit(writing);
+      store = storeOf(temporary, isEmbedded);
+      Files.copy(store, beforePurge);
+      if (crashes) {
+        node.commit(purging);
+      }
+    }
+    if (crashes) {
+      Files.copy(beforePurge, store, StandardCopyOption.REPLACE_EXISTING);
+    } else {
+      try (TransientStore _ = MvTransientStore.open(store, 1 << 20);
+          NodeProcess one = start(endorser);
+          Keeper lockedOut = startKeeper(one, isEmbedded)) {
+        lockedOut.commit(purging);
+      }
+    }
+
+    try (NodeProcess one = start(endorser);
+        Keeper node = startKeeper(one, isEmbedded)) {
+      List<PrivateDataElement> served =
+          await()
+              .atMost(TIMEOUT)
+              .until(() -> request(one, node.service()), found -> !found.isEmpty());
+      assertThat(served)
+          .containsExactly(
+              new PrivateDataElement(DIGEST, List.of(PrivateTransactions.writing("current"))));
     }
   }
 
@@ -195,9 +318,13 @@ class NodePrivateDataTest extends NodeFixture {
 
   /** Sends private data as an endorser does that needs one peer to keep them. */
   private static AckReport push(NodeProcess from, GossipService to) {
+    return push(from, to, RWSET);
+  }
+
+  private static AckReport push(NodeProcess from, GossipService to, Bytes rwset) {
     PrivatePayload data =
         new PrivatePayload(
-            DIGEST.collection(), DIGEST.namespace(), DIGEST.txId(), RWSET, 1, collection());
+            DIGEST.collection(), DIGEST.namespace(), DIGEST.txId(), rwset, 1, collection());
     PkiId target = awaitPeer(from, to).pkiId();
     return from.service()
         .sendByCriteria(

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.embed;
 
-import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.application.privatedata.InMemoryTransientStore;
+import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
@@ -9,97 +10,59 @@ import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
+import dev.hearsay.mvstore.MvTransientStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The private data stores of an embedded node's channels. A channel's store is opened when it first
- * gets data, so that the many channels without private data need no file and do not have their
- * blocks parsed. Thread-safe.
+ * The private data stores of an embedded node's channels, which share one part of the heap. A file
+ * is opened when it first gets data, so that the many channels without private data need no file
+ * and no memory, and do not have their blocks parsed. Thread-safe.
  */
 final class LazyStores implements TransientStore {
-  /** The outcome in a channel that the application has joined through the gossip service. */
-  private static final Outcome NO_STORE =
-      new Outcome.Refused("this node does not store private data");
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  private final Map<ChannelId, Slot> slots = new ConcurrentHashMap<>();
-  private final ToLongFunction<ChannelId> heights;
+  private final Map<ChannelId, Optional<Path>> paths;
 
-  /**
-   * Creates an instance without channels.
-   *
-   * @param heights returns the height of a channel's ledger
-   */
-  LazyStores(ToLongFunction<ChannelId> heights) {
-    this.heights = heights;
-  }
+  /** The store of all channels that have no file. */
+  private final TransientStore memory;
 
-  /** The store of one channel. */
-  private final class Slot {
-    private final Supplier<TransientStore> opener;
-    private final boolean hasOldData;
-    private @Nullable TransientStore store;
-    private boolean isClosed;
+  /** The memory that the open files divide equally. */
+  private final long fileMemoryBytes;
 
-    /**
-     * The first block after those that the store has not been told about, or 0 if there are none.
-     */
-    private long afterUnseen;
+  /** The channels that have no data, each with the first block after those that it has ignored. */
+  private final Map<ChannelId, Long> unused = new ConcurrentHashMap<>();
 
-    Slot(Supplier<TransientStore> opener, boolean hasOldData) {
-      this.opener = opener;
-      this.hasOldData = hasOldData;
-    }
-
-    synchronized boolean isInUse() {
-      return hasOldData || store != null;
-    }
-
-    synchronized boolean needsBlocksBelow(long next) {
-      if (!isInUse()) {
-        afterUnseen = next;
-      }
-      return isInUse();
-    }
-
-    /** The blocks that the store has not seen count as skipped, because they may contain purges. */
-    synchronized TransientStore open(ChannelId channel) {
-      if (isClosed) {
-        throw new IllegalStateException("the node has stopped");
-      }
-      if (store == null) {
-        afterUnseen =
-            hasOldData ? 0 : BlockNumbers.higher(afterUnseen, heights.applyAsLong(channel));
-        store = opener.get();
-      }
-      if (afterUnseen != 0) {
-        store.skippedTo(channel, afterUnseen);
-        afterUnseen = 0;
-      }
-      return store;
-    }
-
-    synchronized void close() {
-      isClosed = true;
-      if (store != null) {
-        store.close();
-      }
-    }
-  }
+  // The remaining fields are guarded by this object.
+  private final Map<Path, MvTransientStore> files = new HashMap<>();
+  private boolean isClosed;
 
   /**
-   * Adds a channel.
+   * Creates the stores without opening a file.
    *
-   * @param hasOldData whether the store may have data from before a restart
+   * @param paths the channels, at least one, each with its file if it has one. Channels can share a
+   *     file
+   * @param heapBytes the memory for all stores together
    */
-  void add(ChannelId channel, Supplier<TransientStore> opener, boolean hasOldData) {
-    slots.put(channel, new Slot(opener, hasOldData));
+  LazyStores(Map<ChannelId, Optional<Path>> paths, long heapBytes) {
+    this.paths = paths;
+    long onDisk = paths.values().stream().filter(Optional::isPresent).count();
+    this.fileMemoryBytes = heapBytes / paths.size() * onDisk;
+    this.memory = new InMemoryTransientStore(heapBytes - fileMemoryBytes);
+    paths.forEach((channel, path) -> {
+      if (path.filter(Files::exists).isEmpty()) {
+        unused.put(channel, 0L);
+      }
+    });
   }
 
   /**
@@ -107,27 +70,49 @@ final class LazyStores implements TransientStore {
    * as skipped.
    */
   boolean needsBlocksBelow(ChannelId channel, long next) {
-    return slotOf(channel).needsBlocksBelow(next);
-  }
-
-  private Slot slotOf(ChannelId channel) {
-    return Objects.requireNonNull(slots.get(channel));
+    return unused.replace(channel, next) == null;
   }
 
   private boolean isInUse(ChannelId channel) {
-    return slots.containsKey(channel) && slotOf(channel).isInUse();
+    return paths.containsKey(channel) && !unused.containsKey(channel);
   }
 
-  private TransientStore of(ChannelId channel) {
-    return slotOf(channel).open(channel);
+  private synchronized TransientStore of(ChannelId channel) {
+    if (isClosed) {
+      throw new IllegalStateException("the node has stopped");
+    }
+    return Objects.requireNonNull(paths.get(channel))
+        .map(path -> open(channel, path))
+        .orElse(memory);
+  }
+
+  private TransientStore open(ChannelId channel, Path path) {
+    if (!files.containsKey(path)) {
+      Consumer<String> warn =
+          failure ->
+              LOG.warn(
+                  "{}; until this is fixed, channel '{}' rejects private data", failure, channel);
+      files.put(path, MvTransientStore.open(path, PrivateDataHandler.DEFAULT_STORE_BYTES, warn));
+      files.values().forEach(file -> file.limitMemory(fileMemoryBytes / files.size()));
+    }
+    return Objects.requireNonNull(files.get(path));
   }
 
   @Override
   public Outcome put(
       ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
-    return slots.containsKey(channel)
-        ? of(channel).put(channel, data, lifetime, writeSets)
-        : NO_STORE;
+    if (!paths.containsKey(channel)) {
+      // The application has joined this channel through the gossip service.
+      return new Outcome.Refused("this node does not store private data");
+    }
+    // The ignored blocks may contain purges. The channel's next block waits for this step.
+    unused.computeIfPresent(
+        channel,
+        (_, next) -> {
+          skippedTo(channel, next);
+          return null;
+        });
+    return of(channel).put(channel, data, lifetime, writeSets);
   }
 
   @Override
@@ -157,7 +142,18 @@ final class LazyStores implements TransientStore {
   }
 
   @Override
-  public void close() {
-    slots.values().forEach(Slot::close);
+  public void processed(ChannelId channel, long height) {
+    of(channel).processed(channel, height);
+  }
+
+  @Override
+  public long resume(ChannelId channel, long height) {
+    return of(channel).resume(channel, height);
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    files.values().forEach(TransientStore::close);
   }
 }

@@ -58,6 +58,7 @@ import dev.hearsay.peer.delivery.RequestSigner;
 import dev.hearsay.peer.startup.FullNode;
 import dev.hearsay.peer.startup.NodeStartup;
 import dev.hearsay.peer.startup.StartupPlan;
+import dev.hearsay.platform.FileNames;
 import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.ProtobufCodec;
 import dev.hearsay.wire.config.FabricBlockFormat;
@@ -101,6 +102,7 @@ public final class NodeBuilder {
   private @Nullable Endpoint externalEndpoint;
   private @Nullable ListenAddress listen;
   private @Nullable TransportAdapter transport;
+  private @Nullable Path privateDataFile;
   private String proxy = "";
   private Leadership leadership = Leadership.NONE;
   private ElectionSettings election = ElectionSettings.defaults();
@@ -228,7 +230,7 @@ public final class NodeBuilder {
    * block is passed once. This includes blocks that this node publishes. A configuration in a block
    * takes effect before the next block is passed.
    *
-   * <p>Nothing is stored. After a restart, blocks are delivered again from the beginning, provided
+   * <p>No block is stored. After a restart, blocks are delivered again from the beginning, provided
    * that other peers still have them. If a block is missing, the channel waits for it, and {@link
    * EmbeddedNode#waiting} says so. If {@code blocks} throws an exception, the node stops receiving
    * blocks for the channel, and {@link EmbeddedNode#termination()} completes exceptionally.
@@ -308,6 +310,18 @@ public final class NodeBuilder {
   private NodeBuilder add(Channel channel) {
     Objects.requireNonNull(channel.gaps(), "gaps");
     channels.add(channel);
+    return this;
+  }
+
+  /**
+   * Stores the private data of the channels without a block log in a directory, so that the data
+   * survives a restart. By default, those channels keep their private data in memory.
+   *
+   * @param directory a directory that no other node uses. The node creates the directory and the
+   *     file {@code transientstore.mv} when the first data arrives
+   */
+  public NodeBuilder privateDataDirectory(Path directory) {
+    privateDataFile = directory.resolve("transientstore.mv");
     return this;
   }
 
@@ -567,7 +581,7 @@ public final class NodeBuilder {
     Map<ChannelId, Callbacks.OfChannel> consumers = new LinkedHashMap<>();
     Map<ChannelId, GapPolicy> policies = new LinkedHashMap<>();
     Map<ChannelId, Channel> byId = new LinkedHashMap<>();
-    Map<ChannelId, Optional<Path>> blockLogs = new LinkedHashMap<>();
+    Map<ChannelId, Optional<Path>> stores = new LinkedHashMap<>();
     List<ChannelFile> files = new ArrayList<>();
 
     ConfigurationPool pool = new ConfigurationPool();
@@ -585,7 +599,10 @@ public final class NodeBuilder {
       byId.put(file.channel(), channel);
       files.add(file);
       policies.put(file.channel(), channel.gaps());
-      blockLogs.put(file.channel(), Optional.ofNullable(channel.blockLog()));
+      Path log = channel.blockLog();
+      stores.put(
+          file.channel(),
+          Optional.ofNullable(log == null ? privateDataFile : FileNames.sibling(log, ".private")));
     }
     NodeRuntime runtime = closer.register(new NodeRuntime());
     TransportAdapter links = transport == null ? serve(address) : transport;
@@ -613,7 +630,7 @@ public final class NodeBuilder {
             service -> ordererClient(own.service(), service.metrics(), afterNode),
             (service, resources) ->
                 List.of(
-                    resources.register(new EmbeddedPrivateData(service, own.service(), blockLogs)),
+                    resources.register(new EmbeddedPrivateData(service, own.service(), stores)),
                     callbacks));
     FullNode node = closer.register(startup.serve(GossipNode::new));
     closer.register(callbacks);

@@ -92,6 +92,16 @@ public final class InMemoryTransientStore implements TransientStore {
     openData().purge(channel, block, purges, writeSets);
   }
 
+  @Override
+  public synchronized void processed(ChannelId channel, long height) {
+    openData().processed(channel, height);
+  }
+
+  @Override
+  public synchronized long resume(ChannelId channel, long height) {
+    return openData().resume(channel, height);
+  }
+
   private TransientData openData() {
     if (closed) {
       throw new IllegalStateException("the transient store is closed");

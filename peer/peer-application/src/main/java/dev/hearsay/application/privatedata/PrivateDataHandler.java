@@ -30,6 +30,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.TransientStore;
@@ -50,7 +51,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -65,7 +65,8 @@ import java.util.function.Supplier;
  * cannot do what a peer asks. If data is not stored, the response gives the reason. If a peer is
  * not entitled to any of the stored data that it requests, the response is an empty list. Only
  * peers that may read the channel are served. A peer receives a collection's data if the identity
- * from its handshake satisfies the collection's policy.
+ * from its handshake satisfies the collection's policy. While a purge is waiting for the store, no
+ * data of its channel is served.
  *
  * <p>The handler uses its own threads, so a slow store does not delay anything else in the node.
  * Incoming data is stored concurrently, and is rejected if the store's backlog is too large.
@@ -77,6 +78,8 @@ import java.util.function.Supplier;
  * <ol>
  *   <li>Call {@link #start} with an {@code MvTransientStore} (file-based), an {@link
  *       InMemoryTransientStore} or your own {@link TransientStore}.
+ *   <li>Call {@link #resume} for each channel before the node joins it. Otherwise, the store misses
+ *       the purges that were waiting for it when the process stopped.
  *   <li>Pass each block to {@link #committed} before you append it to your ledger. Otherwise, the
  *       store keeps expired and purged data, and rejects new data once it is full.
  *   <li>Return a {@code FabricWriteSets} from {@link PrivateDataFormat#writeSets}, so that the
@@ -142,11 +145,16 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** The number of the last block that was reported in each channel. */
   private final Map<ChannelId, Long> lastBlocks = new ConcurrentHashMap<>();
 
+  /** The most recent pass over the waiting blocks. Guarded by this object. */
+  private CompletableFuture<Void> lastPass = CompletableFuture.completedFuture(null);
+
   /** The most recent block notification that timed out. */
   private volatile CompletableFuture<Void> late = CompletableFuture.completedFuture(null);
 
   /** Whether the store processed the last block successfully. */
   private volatile boolean storeHealthy;
+
+  private volatile boolean isClosed;
 
   private PrivateDataHandler(
       GossipService service,
@@ -315,6 +323,12 @@ public final class PrivateDataHandler implements AutoCloseable {
   private List<PrivateDataElement> elements(
       ConnectionInfo from, ChannelId channel, List<PrivateDataDigest> digests) {
     long begin = clock.get().elapsedNanos();
+    if (waiting.mayPurge(channel) && late.isDone()) {
+      awaitStore(channel, processWaitingBlocks(storeExecutor()));
+    }
+    if (waiting.mayPurge(channel)) {
+      throw new IllegalStateException("blocks that may purge data are waiting for the store");
+    }
     Signers signer =
         AdapterException.call(
             crypto, "signer", () -> LedgerCrypto.of(crypto).signer(channel, from.peer()));
@@ -375,6 +389,23 @@ public final class PrivateDataHandler implements AutoCloseable {
   // ---- Blocks
 
   /**
+   * Brings the store up to date with a channel's ledger. Call this before the channel's first block
+   * after a start. In the background, the store gets the blocks that it missed while it was failing
+   * or in a crash. Until then, the channel's data is not served. Blocks that the ledger does not
+   * have count as {@linkplain #skippedTo skipped}. A read that throws is repeated later.
+   *
+   * @param height the number of the ledger's next block, unsigned
+   */
+  public void resume(ChannelId channel, long height, BlockReader ledger) {
+    lastBlocks.merge(channel, height - 1, BlockNumbers::higher);
+    if (BlockNumbers.isBelow(1, height)) {
+      waiting.add(new WaitingBlock(channel, height, List.of(), List.of(), ledger));
+      // A long replay on the store's own thread would delay the data from endorsers.
+      var _ = processWaitingBlocks(purger);
+    }
+  }
+
+  /**
    * Notifies the store of a channel's next block. Call this before appending the block to the
    * ledger, so that the block is delivered again if the process crashes in between.
    *
@@ -394,31 +425,35 @@ public final class PrivateDataHandler implements AutoCloseable {
       skippedTo(channel, number);
     }
     long begin = clock.get().elapsedNanos();
-    List<Purge> purges = format.writeSets().purges(block);
+    WaitingBlock parsed = parse(channel, number, block);
     boolean keepsUp = storeHealthy && waiting.isEmpty();
-    waiting.add(
-        new WaitingBlock(channel, number, format.txIds(block), purges, /* isSkip= */ false));
+    waiting.add(parsed);
     if (!late.isDone()) {
       return;
     }
-    CompletableFuture<Void> call = processWaitingBlocks();
+    CompletableFuture<Void> call = processWaitingBlocks(storeExecutor());
     // Without data or purges, the store saves nothing that a crash could lose.
-    boolean savesNothing = purges.isEmpty() && store.isUnused();
+    boolean savesNothing = parsed.purges().isEmpty() && store.isUnused();
     if (!savesNothing || !keepsUp) {
       awaitStore(channel, call);
     }
     reportTime(channel, PrivateDataStep.PURGE, begin);
   }
 
+  private WaitingBlock parse(ChannelId channel, long number, Bytes block) {
+    List<Purge> purges = format.writeSets().purges(block);
+    return new WaitingBlock(channel, number, format.txIds(block), purges, /* gap= */ null);
+  }
+
   /**
    * Notifies the store that the blocks before {@code next} were missed, so that it stops serving
-   * the data that they may have purged. {@link #committed} notices a gap between two calls, so call
-   * this method only for a gap before the first block after a start.
+   * the data that they may have purged. {@link #committed} notices a gap after {@link #resume} or
+   * between two calls, so call this method only for a gap that precedes both.
    */
   public void skippedTo(ChannelId channel, long next) {
-    waiting.add(new WaitingBlock(channel, next, List.of(), List.of(), /* isSkip= */ true));
+    waiting.add(new WaitingBlock(channel, next, List.of(), List.of(), _ -> Optional.empty()));
     if (late.isDone()) {
-      awaitStore(channel, processWaitingBlocks());
+      awaitStore(channel, processWaitingBlocks(storeExecutor()));
     }
   }
 
@@ -436,23 +471,55 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
   }
 
-  private CompletableFuture<Void> processWaitingBlocks() {
-    Executor executor = store.executor().orElse(purger::execute)::accept;
-    try {
-      return CompletableFuture.runAsync(() -> waiting.forEach(this::notifyStore), executor);
-    } catch (RejectedExecutionException closed) {
-      return CompletableFuture.failedFuture(closed);
-    }
+  private Executor storeExecutor() {
+    return store.executor().orElse(purger::execute)::accept;
+  }
+
+  /** Starts a pass after the previous one, so that the store's thread never waits for a pass. */
+  private synchronized CompletableFuture<Void> processWaitingBlocks(Executor executor) {
+    Runnable pass = () -> waiting.forEach(this::notifyStore);
+    lastPass = lastPass.exceptionally(_ -> null).thenRunAsync(pass, executor);
+    return lastPass;
   }
 
   private void notifyStore(WaitingBlock block) {
-    if (block.isSkip()) {
-      store.skippedTo(block.channel(), block.number());
+    ChannelId channel = block.channel();
+    if (block.gap() != null) {
+      replay(channel, block.number(), block.gap());
       return;
     }
-    store.committed(block.channel(), block.number(), block.txIds());
+    if (block.isAfterAll()) {
+      // The discarded blocks may also purge data that has not arrived yet.
+      store.skippedTo(channel, lastBlocks.getOrDefault(channel, 0L) + 1);
+    }
+    store.committed(channel, block.number(), block.txIds());
     if (!block.purges().isEmpty()) {
-      store.purge(block.channel(), block.number(), block.purges(), format.writeSets());
+      store.purge(channel, block.number(), block.purges(), format.writeSets());
+    }
+    store.processed(channel, block.number() + 1);
+  }
+
+  /** Reports the blocks below {@code height} that the store has missed, or else skips them. */
+  private void replay(ChannelId channel, long height, BlockReader ledger) {
+    long next = store.resume(channel, height);
+    // The data that earlier blocks could purge has expired.
+    long first = BlockNumbers.higher(next, height - BlockNumbers.lower(height, retention));
+    for (long number = first; BlockNumbers.isBelow(number, height); number++) {
+      Optional<Bytes> block = ledger.read(number);
+      if (isClosed) {
+        // A closed ledger has no blocks, and skipping them would hide the store's data for good.
+        throw new IllegalStateException("the private data handler is closed");
+      }
+      if (block.isPresent()) {
+        if (number != next) {
+          store.skippedTo(channel, number);
+        }
+        notifyStore(parse(channel, number, block.get()));
+        next = number + 1;
+      }
+    }
+    if (BlockNumbers.isBelow(next, height)) {
+      store.skippedTo(channel, height);
     }
   }
 
@@ -466,6 +533,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** Stops handling messages. The store may be closed afterward. */
   @Override
   public void close() {
+    isClosed = true;
     storeHealthy = false;
     pushes.close();
     requests.close();

@@ -5,6 +5,7 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.BlockReader;
 
 /**
  * A listener that is notified when a block is committed in any channel. Each channel calls the
@@ -14,10 +15,12 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 public interface CommitListener {
 
   /**
-   * Reports that a channel has no blocks so far, and starts after a join block other than the
-   * genesis block.
+   * Reports that a channel starts or restarts, before the node joins it.
+   *
+   * @param height the number of the next block, unsigned
+   * @param ledger the earlier blocks, as far as the node has them. Any thread may read them
    */
-  void startsAfter(ChannelId channel, long joinBlock);
+  void startsAt(ChannelId channel, long height, BlockReader ledger);
 
   /** Reports that blocks are skipped, just before {@link #committing} receives the next block. */
   void skipped(ChannelId channel, BlockRange blocks);
@@ -40,7 +43,7 @@ public interface CommitListener {
   /** A listener that ignores every report. Override the methods that you need. */
   class Ignoring implements CommitListener {
     @Override
-    public void startsAfter(ChannelId channel, long joinBlock) {}
+    public void startsAt(ChannelId channel, long height, BlockReader ledger) {}
 
     @Override
     public void skipped(ChannelId channel, BlockRange blocks) {}

@@ -157,9 +157,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     crypto = nodeCrypto;
     configurations.use(nodeCrypto);
     proof.check(position().lastConfig(), warnings);
-    if (join.number() != 0 && height() == join.number() + 1 && (isNew() || !isStored())) {
-      listeners.forEach(listener -> listener.startsAfter(channel, join.number()));
-    }
+    listeners.forEach(listener -> listener.startsAt(channel, height(), verified));
     return new BlockJudge(
         new BlockJudge.Channel(
             join, storage, blocks, configurations, tip, gaps, writer, memory, warnings),

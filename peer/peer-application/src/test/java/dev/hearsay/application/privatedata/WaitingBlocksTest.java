@@ -25,7 +25,7 @@ class WaitingBlocksTest {
         number,
         Collections.nCopies(transactions, "transaction"),
         List.of(),
-        /* isSkip= */ false);
+        /* gap= */ null);
   }
 
   @Test
@@ -41,6 +41,24 @@ class WaitingBlocksTest {
     waiting.forEach(taken::add);
     waiting.forEach(taken::add);
     assertThat(taken).containsExactly(block(ONE, 1, 1), block(OTHER, 1, 1));
+  }
+
+  @Test
+  void failureInOneChannelDoesNotHoldUpAnother() {
+    waiting.add(block(ONE, 1, 1));
+    waiting.add(block(ONE, 2, 1));
+    waiting.add(block(OTHER, 1, 1));
+
+    assertThatThrownBy(() ->
+            waiting.forEach(block -> {
+              if (block.equals(block(ONE, 1, 1))) {
+                throw new IllegalStateException("locked");
+              }
+              taken.add(block);
+            }))
+        .hasMessage("locked");
+
+    assertThat(taken).containsExactly(block(OTHER, 1, 1));
   }
 
   @Test
