@@ -10,8 +10,8 @@ import java.util.function.Consumer;
  * @param compresses whether the node compresses the blocks that it sends to other Hearsay nodes
  * @param startsListed whether Fabric's service discovery lists a full node, until the application
  *     changes that. The gossip service on its own always starts hidden
- * @param extendsBlocks whether channels have parts, compression, lazy push and notices. Without them, the
- *     node runs only the basic protocol
+ * @param extendsBlocks whether channels have parts, compression, lazy push and notices. Without
+ *     them, the node runs only the basic protocol
  */
 public record FeatureSettings(boolean compresses, boolean startsListed, boolean extendsBlocks) {
 

@@ -95,9 +95,15 @@ final class CommandHandler {
       case Command.Gossip message -> publish.gossip(ticket, message, now);
       case Command.Send message -> send.toPeers(ticket, message, now);
       case Command.SendByCriteria message -> send.byCriteria(ticket, message, now);
-      case Command.UpdateLedgerHeight(var channel, long height, var hash, long advertised) ->
-          doneIf(
-              channels.updateLedgerHeight(channel, height, hash, advertised, now), ticket, channel);
+      case Command.UpdateLedgerHeight update -> {
+        if (update.wantsSkipped()) {
+          channels.fetchSkipped(update.channel());
+        }
+        boolean isJoined =
+            channels.updateLedgerHeight(
+                update.channel(), update.height(), update.lastHash(), update.advertised(), now);
+        doneIf(isJoined, ticket, update.channel());
+      }
       case Command.ShareBelow(var channel, long number) ->
           doneIf(channels.shareBelow(channel, number), ticket, channel);
       case Command.UpdateChaincodes(var channel, var chaincodes) -> {

@@ -249,17 +249,24 @@ public sealed interface Input {
      *
      * @param lastHash the hash of the ledger's last block, or empty if unknown
      * @param advertised the height to publish in the StateInfo
+     * @param wantsSkipped whether the ledger still needs the blocks that the channel skips
      */
-    record UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash, long advertised)
+    record UpdateLedgerHeight(
+        ChannelId channel, long height, Bytes lastHash, long advertised, boolean wantsSkipped)
         implements InChannel {
+      /** Creates the command for a ledger that the node fills, which knows about skipped blocks. */
+      public UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash, long advertised) {
+        this(channel, height, lastHash, advertised, /* wantsSkipped= */ false);
+      }
+
       /** Creates the command for a node that advertises its whole ledger. */
       public UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash) {
         this(channel, height, lastHash, height);
       }
 
-      /** Creates the command for a ledger whose last block hash is unknown. */
+      /** Creates the command for a ledger that the application fills from a subscription. */
       public UpdateLedgerHeight(ChannelId channel, long height) {
-        this(channel, height, Bytes.EMPTY);
+        this(channel, height, Bytes.EMPTY, height, /* wantsSkipped= */ true);
       }
 
       @Override

@@ -5,6 +5,7 @@ import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.state.BlockGate;
+import dev.hearsay.domain.block.state.LookAhead;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -38,8 +39,9 @@ import java.util.stream.Stream;
  * counted when the queue is full.
  *
  * <p>All subscribers also share a {@linkplain #limit total}. If a subscriber holds more than
- * remains free, its channels accept only the next block, and only once the subscriber has read the
- * previous one. A channel thus never waits for memory that other channels hold.
+ * remains free, its channels accept only the blocks that it needs next: a look-ahead of ranges if
+ * that much is free, and otherwise one block. The subscriber must read these blocks before it gets
+ * more. A channel thus never waits for memory that other channels hold.
  *
  * <p>An application may have thousands of subscriptions, so a delivery or a read updates running
  * totals, and revisits only the subscribers whose admission it changes.
@@ -216,11 +218,13 @@ final class Subscribers {
 
   /**
    * Updates the subscribers that hold more than was free, but not more than is free now, or the
-   * reverse. Returns whether any admission has changed.
+   * reverse. If there is or was room for ranges, also updates the few subscribers that hold even
+   * more. Returns whether any admission has changed.
    */
   private boolean updateShares(long formerlyFree) {
     Holding low = new Holding(Math.min(formerlyFree, free()), Long.MAX_VALUE);
-    Holding high = new Holding(Math.max(formerlyFree, free()), Long.MAX_VALUE);
+    long most = Math.max(formerlyFree, free());
+    Holding high = new Holding(most < rangeBytes() ? most : Long.MAX_VALUE, Long.MAX_VALUE);
     boolean hasChanged = false;
     for (Subscriber subscriber : byHolding.subMap(low, high).values()) {
       hasChanged |= subscriber.updateAdmission();
@@ -237,6 +241,11 @@ final class Subscribers {
   /** Returns the unused part of the total for blocks, which is negative if it is exceeded. */
   private long free() {
     return maxTotalBytes - heldBlockBytes;
+  }
+
+  /** Returns the room for a channel's {@link LookAhead}, which is 1/64 of the heap at most. */
+  private long rangeBytes() {
+    return Math.max(LookAhead.MIN_BYTES, maxTotalBytes / 8);
   }
 
   private boolean hasRoomForOthers(Load others) {
@@ -379,11 +388,18 @@ final class Subscribers {
       }
       BlockAdmission next = own;
       if (held(blocks) > free() && own != BlockAdmission.NONE) {
-        next = readableBytes > UNREPORTED_BYTES ? BlockAdmission.NONE : BlockAdmission.NEXT;
+        next = admissionAboveShare();
       }
       boolean hasChanged = setAdmission(next);
       watch();
       return hasChanged;
+    }
+
+    private BlockAdmission admissionAboveShare() {
+      if (free() >= rangeBytes() && readableBytes <= rangeBytes()) {
+        return own == BlockAdmission.ALL ? BlockAdmission.NEAR : own;
+      }
+      return readableBytes > UNREPORTED_BYTES ? BlockAdmission.NONE : BlockAdmission.NEXT;
     }
 
     private boolean setAdmission(BlockAdmission next) {

@@ -45,7 +45,7 @@ public interface CommitService extends GossipService {
 
   /**
    * Reports the height like {@link #updateLedgerHeight(long, ChannelId)}, with the hash that the
-   * next block must contain.
+   * next block must contain. This method does not make the node fetch skipped blocks.
    *
    * @param lastHash the hash of the last block, or empty if it is unknown
    */

@@ -100,6 +100,9 @@ public interface FabricGossipApi extends AutoCloseable {
    * height to other peers. Blocks arrive in any order, so report the lowest missing number, not the
    * number after the latest block.
    *
+   * <p>After the first call, the node keeps fetching the blocks that it has skipped, in order from
+   * the highest reported height. It delivers each of them once, if a peer supplies it.
+   *
    * <p>A channel starts at height 1, so a height of 0 counts as 1. A lower height than before is
    * advertised, but does not bring back the blocks below the earlier height. To receive those
    * blocks again, leave the channel and rejoin it.

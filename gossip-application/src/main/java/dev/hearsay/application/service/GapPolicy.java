@@ -50,7 +50,8 @@ public final class GapPolicy {
 
   /**
    * Returns the policy under which the channel skips the blocks that no running peer supplies.
-   * Those blocks are lost to the consumer, even if a peer that has them returns.
+   * Those blocks are lost to the consumer, even if a peer that has them returns. The channel may
+   * also skip blocks that a running peer stores below a hole in its store.
    *
    * @param onSkipped receives the numbers of the skipped blocks. It runs like the consumer, just
    *     before the consumer gets the next block

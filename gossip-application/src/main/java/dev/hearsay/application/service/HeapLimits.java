@@ -47,7 +47,7 @@ import dev.hearsay.domain.identity.IdentitySettings;
  *   <tr><td>Messages under verification <td>3/256 <td>12 MiB <td>New messages are rejected
  *       ({@code overloaded})
  *   <tr><td>Blocks waiting for a ledger or subscriber <td>1/8 <td>64 MiB per subscription <td>A
- *       channel accepts only its next block ({@code subscriber full}); large blocks are held
+ *       channel accepts only its next blocks ({@code subscriber full}); large blocks are held
  *   <tr><td>Other verified messages waiting for subscribers <td>1/64 <td>64 MiB per subscription
  *       <td>New messages are dropped ({@code subscriber full})
  *   <tr><td>Blocks that a leader has not published yet <td>1/128 <td>16 MiB per channel <td>The

@@ -79,7 +79,7 @@ class SharedUnreadLimitTest {
     fillBehindAGap(0);
 
     assertThat(outputs.delivered()).hasSize(5);
-    assertThat(admission(0)).isEqualTo(BlockAdmission.NEXT);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEAR);
     assertThat(admission(1)).isEqualTo(BlockAdmission.ALL);
   }
 
@@ -94,8 +94,31 @@ class SharedUnreadLimitTest {
   }
 
   @Test
-  void subscriberOverItsShareMustReadABlockBeforeItGetsAnother() {
+  void subscriberOverItsShareMustReadItsRangesBeforeItGetsMore() {
     fillBehindAGap(0);
+
+    deliver(0, true);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEAR);
+    deliver(0, true);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NONE);
+
+    subscribers.read(new Command.SubscriberRead(0, new Load(1, BLOCK_BYTES), Load.NONE), NOW);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEAR);
+  }
+
+  @Test
+  void rangesAreAcceptedOnlyWhileTheOthersLeaveRoomForThem() {
+    IntStream.range(0, 3).forEach(this::fillBehindAGap);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEXT);
+
+    subscribers.remove(1, NOW);
+
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEAR);
+  }
+
+  @Test
+  void subscriberWithoutRoomForRangesMustReadABlockBeforeItGetsAnother() {
+    IntStream.range(0, 3).forEach(this::fillBehindAGap);
 
     deliver(0, true);
     assertThat(admission(0)).isEqualTo(BlockAdmission.NONE);
@@ -122,7 +145,7 @@ class SharedUnreadLimitTest {
     assertThat(admission(0)).isEqualTo(BlockAdmission.ALL);
 
     deliver(3, false);
-    assertThat(admission(0)).isEqualTo(BlockAdmission.NEXT);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEAR);
     assertThat(admission(3)).isEqualTo(BlockAdmission.ALL);
 
     subscribers.read(new Command.SubscriberRead(1, new Load(1, BLOCK_BYTES), Load.NONE), NOW);

@@ -13,6 +13,12 @@ public enum BlockAdmission {
   /** All blocks are accepted. */
   ALL,
   /**
+   * Only the blocks that closely follow the consecutive delivered blocks are accepted, as many as
+   * {@code LookAhead} allows. Later blocks have filled a subscriber's share of the memory, but
+   * enough is free to fetch ranges.
+   */
+  NEAR,
+  /**
    * Only the lowest missing blocks are accepted, and only if a higher block has already been
    * delivered. A subscriber that reads in order is waiting for those missing blocks. {@code
    * LookAhead} limits how many are accepted.
@@ -21,6 +27,7 @@ public enum BlockAdmission {
   /**
    * Only the block that directly follows the consecutive delivered blocks is accepted. A subscriber
    * never has to hold that block back, so the channel advances even if the node is short of memory.
+   * A channel that holds no block also accepts one later block that it has requested.
    */
   NEXT,
   /** No blocks are accepted. */

@@ -19,7 +19,7 @@ public sealed interface BlockEvent {
   /** An event that refers to a range of block numbers. It is passed to subscribers unchanged. */
   sealed interface OfRange extends BlockEvent {}
 
-  /** The missing blocks in a range were skipped and will never be delivered. */
+  /** The missing blocks in a range were skipped, so a subscriber must not wait for them. */
   record Skipped(BlockRange range) implements OfRange {}
 
   /**

@@ -22,7 +22,7 @@ public sealed interface BlockTimer {
   /** Fires when the response to a range request is overdue. */
   record StateResponseOverdue(long nonce) implements BlockTimer {}
 
-  /** Fires when an unresponsive peer can be asked for a range of blocks again. */
+  /** Fires when a peer that was unresponsive or denied a block can be asked again. */
   record TransferPauseOver() implements BlockTimer {}
 
   /** Fires when a gap is old enough for its blocks to be pulled. */

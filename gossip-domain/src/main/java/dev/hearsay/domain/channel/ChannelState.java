@@ -286,6 +286,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
     blocksOf(channel).ifPresent(blocks -> blocks.require(needed));
   }
 
+  /** Makes a joined channel keep fetching the blocks that it skips, until it is left. */
+  public void fetchSkipped(ChannelId channel) {
+    blocksOf(channel).ifPresent(ChannelBlocks::fetchSkipped);
+  }
+
   /** Records that this node gets a channel's blocks from an orderer. */
   public void suppliedLocally(ChannelId channel, Now now) {
     blocksOf(channel).ifPresent(blocks -> blocks.suppliedLocally(now));

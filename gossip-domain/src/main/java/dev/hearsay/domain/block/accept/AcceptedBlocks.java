@@ -32,6 +32,7 @@ final class AcceptedBlocks {
   private static final String FORKED = "do not extend the preceding block, which arrived later";
 
   private final DeliveredBlocks delivered;
+  private final DeliveredBlocks received;
   private final HashChain chain;
   private final BlockStore store;
   private final BlockPeers peers;
@@ -49,6 +50,7 @@ final class AcceptedBlocks {
 
   AcceptedBlocks(BlockContext context, BiConsumer<BlockEvent, Now> listener) {
     this.delivered = context.delivered();
+    this.received = context.gate().received();
     this.chain = new HashChain(delivered);
     this.store = context.store();
     this.peers = context.peers();
@@ -67,21 +69,28 @@ final class AcceptedBlocks {
     return chain.problemWith(number, link);
   }
 
-  /** Marks a new, trusted block as delivered, and offers it to other peers. */
+  /**
+   * Marks a new or skipped block as delivered, and offers it to other peers. It must be trusted.
+   */
   void add(long number, Envelope envelope, BlockLink link, Now now) {
-    if (chain.displacesNext(number, link)) {
-      withdrawFrom(number + 1, FORKED, now);
+    if (!delivered.isPast(number)) {
+      if (chain.displacesNext(number, link)) {
+        withdrawFrom(number + 1, FORKED, now);
+      }
+      highestNanos = isBelow(number, delivered.proven()) ? highestNanos : now.elapsedNanos();
+      long from = delivered.height();
+      reportSkipped(from, delivered.add(number), now);
+      chain.add(number, link);
     }
-    highestNanos = isBelow(number, delivered.proven()) ? highestNanos : now.elapsedNanos();
-    long from = delivered.height();
-    reportSkipped(from, delivered.add(number), now);
-    chain.add(number, link);
-    store.add(number, envelope, now);
+    offer(number, envelope, link, now);
   }
 
-  /** Offers a block to other peers that was already delivered or is in the ledger. */
-  void offerAgain(long number, Envelope envelope, BlockLink link, Now now) {
+  /** Offers a block to other peers that was delivered or skipped, or is in the ledger. */
+  void offer(long number, Envelope envelope, BlockLink link, Now now) {
     chain.remember(number, link);
+    if (!received.isPast(number)) {
+      var _ = received.add(number);
+    }
     store.add(number, envelope, now);
   }
 
@@ -96,6 +105,7 @@ final class AcceptedBlocks {
       withdrawFrom(height, FORKED, now);
     }
     delivered.ledgerHolds(height);
+    received.ledgerHolds(height);
     chain.ledgerEndsWith(height, lastHash);
     if (hasLedger) {
       store.ledgerHolds(height);
@@ -142,6 +152,7 @@ final class AcceptedBlocks {
   private void withdrawFrom(long number, String reason, Now now) {
     BlockRange fork = new BlockRange(number, delivered.firstMissingFrom(number));
     delivered.remove(fork);
+    received.remove(fork);
     store.remove(fork);
     chain.remove(fork);
     reports.withdrawn(fork, reason);

@@ -76,7 +76,8 @@ import java.util.stream.Stream;
  * <p>Not every block is delivered. Blocks that no peer has anymore are skipped, as are the lowest
  * missing blocks if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both cases
  * are reported to the listener and as {@link GossipEvent.BlocksSkipped}. A channel that {@linkplain
- * #require requires} those blocks waits instead.
+ * #require requires} those blocks waits instead. After {@link #fetchSkipped}, blocks that no peer
+ * had are delivered late if a peer supplies them.
  *
  * <p>Owned by the node loop. Block numbers and heights are unsigned.
  */
@@ -155,10 +156,11 @@ public final class ChannelBlocks {
     this.memory = memory;
     memory.channelJoined();
     this.delivered = new DeliveredBlocks(settings.rememberedNumbers());
+    DeliveredBlocks received = new DeliveredBlocks(settings.rememberedNumbers());
     this.pending = new PendingBlocks(settings.checks());
     this.store = new BlockStore(settings, services.randomness(), memory.stored());
     OversizedBlocks oversized = new OversizedBlocks(channel, settings.checks().maxBlockBytes());
-    this.gate = new BlockGate(channel, oversized, delivered, pending, store, memory);
+    this.gate = new BlockGate(channel, oversized, delivered, received, pending, store, memory);
     BlockContext context =
         new BlockContext(
             channel, settings, services, peers, delivered, pending, store, gate, this::extension);
@@ -267,7 +269,7 @@ public final class ChannelBlocks {
   private void passed(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();
     gate.unverified().remove(copy.from());
-    if (delivered.isPast(number)) {
+    if (gate.isSettled(number)) {
       reports.rejected(gate.rejectionOfKnown(number), copy.from(), number);
       fetcher.duplicateVerified(number, now);
       return;
@@ -355,7 +357,7 @@ public final class ChannelBlocks {
     // A leader's ledger may have a block before the leader publishes it.
     boolean isNew = !delivered.isPast(number) || !isBelow(number, seenHeight);
     if (delivered.isPast(number)) {
-      accepted.offerAgain(number, message.envelope(), link, now);
+      accepted.offer(number, message.envelope(), link, now);
     } else {
       store(number, message.envelope(), link, now);
     }
@@ -384,6 +386,11 @@ public final class ChannelBlocks {
   /** Sets which missing blocks the channel waits for indefinitely, instead of skipping them. */
   public void require(RequiredBlocks required) {
     accepted.require(required);
+  }
+
+  /** Keeps fetching the blocks that were or will be skipped, until the ledger has them. */
+  public void fetchSkipped() {
+    gate.acceptSkipped();
   }
 
   /** Sets which blocks are accepted, depending on how fast subscribers read. */

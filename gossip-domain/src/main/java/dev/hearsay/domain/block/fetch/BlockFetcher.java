@@ -55,6 +55,8 @@ import java.util.function.Supplier;
  *       requests to that peer.
  *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them, unless
  *       the lowest of them is arriving.
+ *   <li>If the gate still accepts skipped blocks, a second state transfer requests them in the
+ *       background. It has its own record of the peers, so it never holds up later blocks.
  * </ul>
  *
  * <p>{@code ChannelBlocks} owns the fetcher, and passes it block events, timers, pull messages and
@@ -85,6 +87,8 @@ public final class BlockFetcher {
   private final LargePushDetector largePushes;
   private final BlockRequests requests;
   private final StateTransfer stateTransfer;
+  private final MissingBlocks skipped;
+  private final StateTransfer background;
   private final BlockPull blocks;
   private final PullEngine pull;
   private final Supplier<BlockExtension> extension;
@@ -107,6 +111,11 @@ public final class BlockFetcher {
     TransferPeers ranges = new TransferPeers(peers, gate, source, services.randomness());
     this.lost = new LostBlockDetector(context, ranges);
     this.stateTransfer = new StateTransfer(context, ranges, missing, requests, source, this::admit);
+    BlockContext withoutSkips = context.withoutSkips();
+    TransferPeers holders = new TransferPeers(peers, gate, source, services.randomness());
+    this.skipped = new MissingBlocks(withoutSkips, requests, largePushes, this::gapTimeout);
+    this.background =
+        new StateTransfer(withoutSkips, holders, skipped, requests, source, this::admit);
     PullTopic topic = PullTopic.blocksOf(context.channel());
     this.blocks = new BlockPull(context, missing, requests, server, new PulledBlocks());
     this.pull =
@@ -149,7 +158,11 @@ public final class BlockFetcher {
     pull.accepted(BlockName.of(number), now);
     missing.check();
     gate.lookAhead().delivered(bytes);
-    stateTransfer.request(now);
+    transferOf(number).request(now);
+  }
+
+  private StateTransfer transferOf(long number) {
+    return delivered.isOld(number) ? background : stateTransfer;
   }
 
   /**
@@ -186,7 +199,7 @@ public final class BlockFetcher {
     missing.check();
     if (copy.route() == BlockRoute.PULLED) {
       lost.onRejected(copy.number(), reason, now);
-      stateTransfer.rejected(copy.number(), reason, copy.from(), now);
+      transferOf(copy.number()).rejected(copy.number(), reason, copy.from(), now);
     }
   }
 
@@ -237,8 +250,13 @@ public final class BlockFetcher {
     if (gate.mayPull()) {
       pull.startRoundUrgently(now);
       missing.check();
-      stateTransfer.request(now);
+      requestRanges(now);
     }
+  }
+
+  private void requestRanges(Now now) {
+    stateTransfer.request(now);
+    background.request(now);
   }
 
   /**
@@ -254,6 +272,7 @@ public final class BlockFetcher {
     }
     wasExpected |= largePushes.disconnected(peer);
     stateTransfer.disconnected(peer, now);
+    background.disconnected(peer, now);
     pull.disconnected(peer, now);
     if (wasExpected) {
       extension.get().responsesLost(peer, now);
@@ -273,7 +292,11 @@ public final class BlockFetcher {
   }
 
   public void receiveRange(long nonce, List<Content.Payload> range, PkiId from, Now now) {
-    stateTransfer.receive(nonce, range, from, now);
+    transferOfRequest(nonce).receive(nonce, range, from, now);
+  }
+
+  private StateTransfer transferOfRequest(long nonce) {
+    return background.expects(nonce) ? background : stateTransfer;
   }
 
   // ---- timers
@@ -283,12 +306,15 @@ public final class BlockFetcher {
       case BlockTimer.Pull(var pullTimer) -> pull.timer(pullTimer, now);
       case BlockTimer.OfExtension other -> throw new IllegalArgumentException("not a fetch timer");
       case BlockTimer.GapDue over -> fetchWhatIsOverdue(now);
-      case BlockTimer.StateResponseOverdue(long nonce) -> stateTransfer.responseOverdue(nonce, now);
-      case BlockTimer.TransferPauseOver over -> stateTransfer.pauseOver(now);
+      case BlockTimer.StateResponseOverdue(long nonce) ->
+          transferOfRequest(nonce).responseOverdue(nonce, now);
+      case BlockTimer.TransferPauseOver over -> requestRanges(now);
       case BlockTimer.Sweep sweep -> {
         source.sweep();
         stateTransfer.checkGap(now);
         skipLostBlocks(now);
+        skipped.markOverdue(delivered.floor());
+        background.checkGap(now);
       }
     }
   }
@@ -393,7 +419,7 @@ public final class BlockFetcher {
     public void listed(PkiId peer, long lowest, Now now) {
       long next = delivered.height();
       boolean isFar = MissingBlocks.isFarBelow(next, peers.heightClaimedBy(peer));
-      if (lowest != next && (isFar || gate.awaitedBlock().isPresent())) {
+      if (lowest != next && (isFar || gate.isFullAtGap())) {
         stateTransfer.start(now);
       }
       lost.onListing(peer, lowest, now);

@@ -7,6 +7,7 @@ import dev.hearsay.domain.block.missing.BlockRequests;
 import dev.hearsay.domain.block.missing.MissingBlocks;
 import dev.hearsay.domain.block.serve.BlockServer;
 import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.LookAhead;
@@ -89,6 +90,7 @@ final class BlockPull implements PullMediator {
   private final BlockStore store;
   private final MissingBlocks missing;
   private final BlockRequests requests;
+  private final BlockGate gate;
   private final LookAhead lookAhead;
   private final BlockServer server;
   private final Receiver receiver;
@@ -116,6 +118,7 @@ final class BlockPull implements PullMediator {
     this.store = context.store();
     this.missing = missing;
     this.requests = requests;
+    this.gate = context.gate();
     this.lookAhead = context.gate().lookAhead();
     this.server = server;
     this.receiver = receiver;
@@ -242,7 +245,7 @@ final class BlockPull implements PullMediator {
 
   private void takeRequested(PullItem item, ConnectionInfo from, Now now) {
     long number = numberOf(item.digest());
-    if (!delivered.isPast(number) && requests.wasSent(from.peer().pkiId(), number)) {
+    if (!gate.isSettled(number) && requests.wasSent(from.peer().pkiId(), number)) {
       deliver(item, from, now);
     } else if (delivered.isPast(number) || pending.contains(number)) {
       onUnneeded(item, from);

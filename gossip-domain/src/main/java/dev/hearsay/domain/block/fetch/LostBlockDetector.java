@@ -29,11 +29,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The decision is based only on responses from peers, so a disconnected node never skips blocks.
  * Blocks are <i>unavailable</i> if every live peer in the local organization, and every other peer
- * that claims to have them, has responded with a list of its blocks or a range that omits them.
- * Missing blocks are skipped in three cases:
+ * that claims to have them, has responded with a list of its blocks or a range that omits them. A
+ * peer that cannot read its store also omits blocks from a range, so such a denial counts only once
+ * the peer has repeated it seconds later. Missing blocks are skipped in three cases:
  *
  * <ul>
- *   <li>They are unavailable, and the subscribers have {@linkplain BlockGate#awaitedBlock no room}
+ *   <li>They are unavailable, and the subscribers have {@linkplain BlockGate#isFullAtGap no room}
  *       for later blocks. Waiting would lose those later blocks too, which would cause the next
  *       gap.
  *   <li>{@link #lostBeforeJoining}: They have been unavailable for {@code
@@ -210,7 +211,7 @@ final class LostBlockDetector {
       return gapStart;
     }
     long lowestAvailable = lower(returned, lowestOffer());
-    return gate.awaitedBlock().isPresent()
+    return gate.isFullAtGap()
         ? higher(gapStart, lowestAvailable)
         : lostBeforeJoining(lowestAvailable, now);
   }
@@ -233,7 +234,7 @@ final class LostBlockDetector {
   }
 
   private boolean haveAllAnswered(BlockRange missing, long returned, Now now) {
-    return !ranges.mayHaveBelow(returned, missing, now)
+    return ranges.allLackBelow(returned, missing, now)
         && BlockPeers.idsOf(peers.ofOwnOrg()).stream()
             .allMatch(peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
   }

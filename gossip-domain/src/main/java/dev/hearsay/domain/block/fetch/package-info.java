@@ -12,7 +12,8 @@
  *       {@code LocalSource} is missing. {@code RangeRequests} tracks the requests.
  * </ol>
  *
- * <p>If the channel may skip blocks, {@code LostBlockDetector} decides when to stop waiting.
+ * <p>If the channel may skip blocks, {@code LostBlockDetector} decides when to stop waiting. A
+ * second {@code StateTransfer} then fetches the skipped blocks that the application still lacks.
  */
 @InternalApi
 @NullMarked

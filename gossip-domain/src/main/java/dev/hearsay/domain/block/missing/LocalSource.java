@@ -120,10 +120,9 @@ public final class LocalSource {
     return role == Role.FETCHING;
   }
 
-  /** Called while the request for the node's next block is outstanding. */
-  public void awaiting(PkiId peer, long nonce, Now now) {
-    long next = context.delivered().height();
-    if (isLeftToFetcher(next, now) || isLocal(peer)) {
+  /** Called while a request for the next block is outstanding. A skipped block needs no notice. */
+  public void awaiting(long next, PkiId peer, long nonce, Now now) {
+    if (context.delivered().isPast(next) || isLeftToFetcher(next, now) || isLocal(peer)) {
       return;
     }
     if (sent == null || sent.number() != next) {

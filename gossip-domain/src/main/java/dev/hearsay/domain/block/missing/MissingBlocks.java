@@ -155,6 +155,11 @@ public final class MissingBlocks {
     return new Due(need, isLowestGapLong());
   }
 
+  /** Makes the missing blocks below a height overdue, without a waiting period. */
+  public void markOverdue(long height) {
+    overdue = higher(overdue, height);
+  }
+
   private Need needBelow(Heights before) {
     if (isMissing(overdueProven, before.proven())) {
       return Need.URGENT;

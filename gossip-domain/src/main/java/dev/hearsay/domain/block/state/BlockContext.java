@@ -39,6 +39,12 @@ public record BlockContext(
             settings.pull().pullInterval(), settings.store().ttl().dividedBy(SWEEPS_PER_LIFETIME)));
   }
 
+  /** Returns the context of the components that fetch skipped blocks. */
+  public BlockContext withoutSkips() {
+    return new BlockContext(
+        channel, settings, services, peers, gate.received(), pending, store, gate, attached);
+  }
+
   /** Returns the reporter of this channel's block events. */
   public BlockReports reports() {
     return new BlockReports(channel, services);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.state;
 
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.id.ChannelId;
@@ -20,22 +22,26 @@ public final class BlockGate {
   private final ChannelId channel;
   private final OversizedBlocks oversized;
   private final DeliveredBlocks delivered;
+  private final DeliveredBlocks received;
   private final PendingBlocks pending;
   private final BlockStore store;
   private final LookAhead lookAhead;
   private final UnverifiedSenders unverified;
   private BlockAdmission admission = BlockAdmission.ALL;
+  private boolean acceptsSkipped;
 
   public BlockGate(
       ChannelId channel,
       OversizedBlocks oversized,
       DeliveredBlocks delivered,
+      DeliveredBlocks received,
       PendingBlocks pending,
       BlockStore store,
       BlockMemory memory) {
     this.channel = channel;
     this.oversized = oversized;
     this.delivered = delivered;
+    this.received = received;
     this.pending = pending;
     this.store = store;
     this.lookAhead = new LookAhead(memory);
@@ -48,6 +54,23 @@ public final class BlockGate {
     admission = allowed;
     lookAhead.restrictToOneBlock(allowed == BlockAdmission.NEXT);
     return wider;
+  }
+
+  /** Returns the record of delivered blocks in which skipped blocks remain missing. */
+  public DeliveredBlocks received() {
+    return received;
+  }
+
+  /** From now on, accepts the skipped blocks that the ledger does not have. */
+  public void acceptSkipped() {
+    acceptsSkipped = true;
+  }
+
+  /**
+   * Returns whether a block is {@linkplain DeliveredBlocks#isPast past}, and is not wanted late.
+   */
+  public boolean isSettled(long number) {
+    return delivered.isPast(number) && (!acceptsSkipped || received.isPast(number));
   }
 
   /**
@@ -105,12 +128,18 @@ public final class BlockGate {
 
   /**
    * Returns the missing block if later blocks are rejected only because the subscribers must hold
-   * them until that block arrives. The subscribers are then not slow.
+   * them until that block arrives. The subscribers are then not slow. A ledger that keeps up with
+   * state transfer may still be storing the blocks that were fetched last.
    */
   public OptionalLong awaitedBlock() {
-    return admission != BlockAdmission.ALL && delivered.isLedgerAtGap()
+    return admission != BlockAdmission.ALL && delivered.isLedgerNearGap(lookAhead.blocks())
         ? OptionalLong.of(delivered.height())
         : OptionalLong.empty();
+  }
+
+  /** Returns whether later blocks are rejected, and the ledger has every block below the gap. */
+  public boolean isFullAtGap() {
+    return admission != BlockAdmission.ALL && delivered.isLedgerNearGap(/* untaken= */ 0);
   }
 
   /** Returns whether a block with this number would currently be accepted. */
@@ -121,7 +150,7 @@ public final class BlockGate {
   /** Returns whether at least one pulled block could currently be accepted. */
   public boolean mayPull() {
     return switch (admission) {
-      case ALL, NEXT -> true;
+      case ALL, NEAR, NEXT -> true;
       case MISSING -> delivered.hasGap();
       case NONE -> false;
     };
@@ -135,7 +164,9 @@ public final class BlockGate {
    */
   public Optional<Rejection> admit(PendingBlocks.Copy copy, Now now) {
     Optional<Rejection> rejection = rejectionOf(copy.number());
-    if (rejection.isPresent() && !(copy.isAssembled() && delivered.isPast(copy.number()))) {
+    if (rejection.isPresent()
+        && !(copy.isAssembled() && delivered.isPast(copy.number()))
+        && !isOnlyLaterBlock(copy)) {
       return rejection;
     }
     if (oversized.rejects(copy.from(), copy.number(), copy.size())) {
@@ -143,6 +174,19 @@ public final class BlockGate {
     }
     unverified.verifying(copy.from(), now);
     return pending.admit(copy, now);
+  }
+
+  /**
+   * Returns whether a copy is the one later block that fits however short memory is. Without a
+   * later block, the channel could not skip. A pushed copy does not qualify, because every busy
+   * channel would then hold a block beyond the limit.
+   */
+  private boolean isOnlyLaterBlock(PendingBlocks.Copy copy) {
+    return admission == BlockAdmission.NEXT
+        && !copy.isPushed()
+        && delivered.floor() == delivered.proven()
+        && isBelow(delivered.height(), copy.number())
+        && pending.firstAbove(delivered.height()).isEmpty();
   }
 
   /** Returns the reason, if any, to reject a block with this number regardless of its content. */
@@ -154,7 +198,8 @@ public final class BlockGate {
                   || delivered.isPast(number)
                   || delivered.isMissing(number, lookAhead.blocks());
           case MISSING -> delivered.isMissing(number, lookAhead.blocks());
-          case NEXT -> number == delivered.height() || delivered.isPast(number);
+          case NEAR, NEXT ->
+              isBelow(number - delivered.height(), lookAhead.blocks()) || delivered.isPast(number);
           case NONE -> false;
         };
     if (!admitted) {
@@ -163,7 +208,7 @@ public final class BlockGate {
               ? Rejection.WAITING_FOR_BLOCK
               : Rejection.SUBSCRIBER_FULL);
     }
-    return delivered.isPast(number) ? Optional.of(rejectionOfKnown(number)) : Optional.empty();
+    return isSettled(number) ? Optional.of(rejectionOfKnown(number)) : Optional.empty();
   }
 
   /**

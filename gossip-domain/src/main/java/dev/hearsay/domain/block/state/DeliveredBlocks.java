@@ -66,6 +66,11 @@ public final class DeliveredBlocks {
     return !isBelow(requiredFrom, number);
   }
 
+  /** Returns the lowest missing number that must not be skipped, or the highest possible number. */
+  public long firstRequired() {
+    return firstMissingFrom(requiredFrom);
+  }
+
   /** Returns whether there is no room for another gap, and no room can be made by skipping. */
   boolean isFull() {
     return runs.size() >= maxRuns && !maySkipTo(runs.firstKey());
@@ -115,7 +120,7 @@ public final class DeliveredBlocks {
   }
 
   /** Returns whether the block is in the ledger or was skipped. */
-  boolean isOld(long number) {
+  public boolean isOld(long number) {
     return isBelow(number, floor);
   }
 
@@ -124,9 +129,9 @@ public final class DeliveredBlocks {
     return isBelow(height, proven);
   }
 
-  /** Returns whether the ledger has taken every block below a gap, and needs the missing block. */
-  boolean isLedgerAtGap() {
-    return hasGap() && floor == height;
+  /** Returns whether there is a gap, and the ledger has taken all but so many blocks below it. */
+  boolean isLedgerNearGap(int untaken) {
+    return hasGap() && !isBelow(untaken, height - floor);
   }
 
   /**

@@ -20,7 +20,7 @@ public final class LookAhead {
    * Enough for a full batch of small blocks. With less, a node with a small heap would fetch only a
    * few blocks per round trip. See {@code RecoveryScenario.HUNG_DISK_WITH_SMALL_HEAP}.
    */
-  private static final int MIN_BYTES = 1024 * 1024;
+  public static final int MIN_BYTES = 1024 * 1024;
 
   private final BlockSizeEstimate size = new BlockSizeEstimate();
   private final BlockMemory memory;

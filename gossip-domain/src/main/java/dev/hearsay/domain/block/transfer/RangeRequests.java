@@ -61,6 +61,11 @@ final class RangeRequests {
     return requests.stream().filter(request -> request.covers(number)).findFirst();
   }
 
+  /** Returns whether a request with the given nonce is outstanding or has timed out recently. */
+  boolean contains(long nonce) {
+    return find(nonce).isPresent() || expired.containsKey(nonce);
+  }
+
   /** Marks a request as timed out. */
   void expire(Request request) {
     requests.remove(request);

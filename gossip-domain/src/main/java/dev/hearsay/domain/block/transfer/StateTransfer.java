@@ -109,7 +109,8 @@ public final class StateTransfer {
    */
   private boolean isServed;
 
-  private boolean waiting;
+  /** The time at which the earliest {@link BlockTimer.TransferPauseOver} timer fires. */
+  private long resumeNanos;
 
   public StateTransfer(
       BlockContext context,
@@ -180,9 +181,10 @@ public final class StateTransfer {
   }
 
   private void reportWaiting(Now now) {
+    long next = delivered.height();
     requests
-        .covering(delivered.height())
-        .ifPresent(request -> source.awaiting(request.peer(), request.nonce(), now));
+        .covering(next)
+        .ifPresent(sent -> source.awaiting(next, sent.peer(), sent.nonce(), now));
   }
 
   /**
@@ -240,11 +242,12 @@ public final class StateTransfer {
   }
 
   private boolean request(BlockRange range, long most, Now now) {
-    Optional<TransferPeers.Target> next = peers.next(range, most, requests, now);
+    Optional<TransferPeers.Target> next =
+        peers.next(range, most, delivered.firstRequired(), requests, now);
     if (next.isPresent()) {
       send(next.get(), now);
-    } else if (!waiting && requests.isEmpty()) {
-      peers.shortestPause(now).ifPresent(this::await);
+    } else if (requests.isEmpty()) {
+      peers.shortestPause(now).ifPresent(pause -> await(pause, now));
     }
     return next.isPresent();
   }
@@ -259,18 +262,16 @@ public final class StateTransfer {
     timers.schedule(RESPONSE_TIMEOUT, new BlockTimer.StateResponseOverdue(nonce));
   }
 
-  private void await(Duration pause) {
-    waiting = true;
-    timers.schedule(pause, new BlockTimer.TransferPauseOver());
-  }
-
   /**
-   * Called when the pause in requests to a peer ends. If all peers were paused, nothing else would
-   * resume the transfer before the next sweep. See {@code EarlyBlocksTest}.
+   * Schedules a call to {@link #request}, unless one is due in time. If all peers were paused,
+   * nothing else would resume the transfer before the next sweep. See {@code EarlyBlocksTest}.
    */
-  public void pauseOver(Now now) {
-    waiting = false;
-    request(now);
+  private void await(Duration pause, Now now) {
+    long left = resumeNanos - now.elapsedNanos();
+    if (left <= 0 || pause.toNanos() < left) {
+      resumeNanos = now.elapsedNanos() + pause.toNanos();
+      timers.schedule(pause, new BlockTimer.TransferPauseOver());
+    }
   }
 
   /** Handles a request timeout. The timeout is extended if the blocks may still be in transit. */
@@ -310,6 +311,11 @@ public final class StateTransfer {
   }
 
   // ---- responses
+
+  /** Returns whether a response with this nonce belongs to one of this transfer's requests. */
+  public boolean expects(long nonce) {
+    return requests.contains(nonce);
+  }
 
   /**
    * Handles a response. A response is accepted only once and only from the peer that was asked, no

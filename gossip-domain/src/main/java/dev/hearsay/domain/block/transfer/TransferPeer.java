@@ -2,7 +2,6 @@
 package dev.hearsay.domain.block.transfer;
 
 import static dev.hearsay.domain.id.BlockNumbers.HIGHEST;
-import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
@@ -23,15 +22,20 @@ import java.time.Duration;
  * limit, and without growth, one lost message would slow it down for good. See {@code
  * RecoveryScenario.RANGES_WITH_LOSS} and {@code RecoveryScenario.BEHIND_PEERS_WITH_SMALL_BATCHES}.
  *
- * <p>The pause starts at 0.75 s and doubles up to 48 s.
+ * <p>A response without the requested block is a <i>denial</i>. It suggests that the peer's ledger
+ * starts after that block, but the peer may also have failed to read the block, or have a hole in
+ * its store. A stalled node therefore {@linkplain #toRepeat repeats} a few requests in rounds.
+ *
+ * <p>The pauses, and the intervals between the rounds, each follow a {@link Backoff}.
  */
 public final class TransferPeer {
 
   private static final int ANSWERS_BEFORE_GROWTH = 2;
   private static final int LATER_GROWTH_FACTOR = 16;
   private static final int MAX_ANSWERS_BEFORE_GROWTH = 8_192;
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(750);
-  private static final int MAX_DOUBLINGS = 6;
+
+  /** The second round starts more than two seconds after the denial that it confirms. */
+  private static final int ROUNDS_TO_CONFIRM = 2;
 
   /** How long to remember that a block is absent from the peer's ledger. */
   private static final Duration ABSENCE_MEMORY = Duration.ofMinutes(1);
@@ -43,9 +47,11 @@ public final class TransferPeer {
   private int timeouts;
   private boolean hasAnswered;
 
-  private int pauses;
-  private Duration pause = Duration.ZERO;
-  private long pausedNanos;
+  private final Backoff pauses = new Backoff();
+  private final Backoff rounds = new Backoff();
+
+  /** The current round has repeated its requests below this block number. */
+  private long repeatedBelow;
 
   private long absentBelow;
   private long absentNanos;
@@ -86,7 +92,30 @@ public final class TransferPeer {
 
   /** Returns the time until the peer can be asked again, or zero if it can be asked now. */
   public Duration pauseLeft(Now now) {
-    return now.hasPassed(pause, pausedNanos) ? Duration.ZERO : pause.minus(now.since(pausedNanos));
+    return pauses.left(now);
+  }
+
+  /** Returns the time until the next round of repeated requests, or zero if the round is due. */
+  Duration untilRound(Now now) {
+    return rounds.left(now);
+  }
+
+  /**
+   * Returns the block to request next in the current round. A round asks for up to three blocks
+   * below {@link #absentBelow}, in ascending order: the node's next block, the next block that the
+   * node must not skip, and the highest denied block. The last request shows whether the ledger
+   * starts earlier than the search has found.
+   */
+  long toRepeat(long next, long required) {
+    if (!isBelow(next, repeatedBelow)) {
+      return next;
+    }
+    return isBelow(required, repeatedBelow) ? absentBelow - 1 : lower(required, absentBelow - 1);
+  }
+
+  /** Returns whether the peer has denied a block, and has repeated that seconds later. */
+  boolean hasConfirmedLackOf(long number, Now now) {
+    return isBelow(number, absentBelow(now)) && rounds.count() > ROUNDS_TO_CONFIRM;
   }
 
   /** Returns the block number below which the peer's ledger is known to have no blocks. */
@@ -119,11 +148,15 @@ public final class TransferPeer {
     unverified = isBelow(unverified, height) ? number : lower(unverified, number);
   }
 
-  /** Records that the peer returned at least the first block of a range. */
+  /**
+   * Records that the peer returned at least the first block of a range. If the peer was thought to
+   * lack that block, its denials are forgotten.
+   */
   public void answered(RemoteStateRequest range) {
     hasAnswered = true;
     timeouts = 0;
-    pauses = 0;
+    pauses.reset();
+    absentBelow = isBelow(range.first(), absentBelow) ? 0 : absentBelow;
     present = lower(present, range.first());
     // The block is being verified again, and the result replaces the earlier failure.
     unverified = unverified == range.first() ? HIGHEST : unverified;
@@ -142,9 +175,16 @@ public final class TransferPeer {
   /** Records that the peer's response did not include the first block of a range. */
   void lacks(long first, Now now) {
     timeouts = 0;
-    pauses = 0;
-    absentBelow = higher(absentBelow(now), first + 1);
+    pauses.reset();
+    if (!isBelow(first, absentBelow(now))) {
+      absentBelow = first + 1;
+      rounds.reset();
+    }
     absentNanos = now.elapsedNanos();
+    repeatedBelow = first + 1 == absentBelow ? 0 : first + 1;
+    if (rounds.count() == 0 || (repeatedBelow == 0 && untilRound(now).isZero())) {
+      rounds.start(now);
+    }
     present = isBelow(first, present) ? present : HIGHEST;
     unverified = isBelow(first, unverified) ? unverified : HIGHEST;
   }
@@ -167,8 +207,6 @@ public final class TransferPeer {
 
   /** Pauses requests to the peer. Each pause is twice as long as the last, up to a limit. */
   public void pause(Now now) {
-    pause = FIRST_PAUSE.multipliedBy(1L << Math.min(pauses, MAX_DOUBLINGS));
-    pausedNanos = now.elapsedNanos();
-    pauses++;
+    pauses.start(now);
   }
 }

@@ -37,7 +37,9 @@ import java.util.stream.Stream;
  *
  * <p>If every peer responds that it does not have the lowest missing block, the peers' ledgers must
  * all start after that block. A binary search with single-block requests then finds the first block
- * that is available.
+ * that is available. The search assumes that every read succeeds and that no store has holes. Once
+ * the search has nothing left to ask, the node therefore {@linkplain TransferPeer#toRepeat repeats}
+ * requests that the peers have denied.
  */
 public final class TransferPeers {
 
@@ -71,12 +73,22 @@ public final class TransferPeers {
    * Returns the next request for a missing range, or empty if no peer can be asked right now.
    *
    * @param limit the maximum number of blocks to request
+   * @param required the lowest missing block that must not be skipped
    * @param inFlight the outstanding requests
    */
-  Optional<Target> next(BlockRange missing, long limit, RangeRequests inFlight, Now now) {
-    List<Reachable> suitable = best(missing, missing.from() + 1, now);
+  Optional<Target> next(
+      BlockRange missing, long limit, long required, RangeRequests inFlight, Now now) {
+    List<Reachable> suitable =
+        best(missing, peer -> mayHaveBelow(missing.from() + 1, peer, now), now);
     if (suitable.isEmpty() && inFlight.isEmpty()) {
-      return search(missing, now);
+      return search(missing, now).or(() -> repeat(missing, required, inFlight, now));
+    }
+    // Otherwise, peers that never respond would hide a peer that has recovered.
+    if (!suitable.isEmpty() && of(suitable.getFirst()).timeouts() > 0) {
+      Optional<Target> repeated = repeat(missing, required, inFlight, now);
+      if (repeated.isPresent()) {
+        return repeated;
+      }
     }
     return anyOf(suitable, peer -> inFlight.sentTo(peer.pkiId()).isEmpty())
         .map(peer -> {
@@ -108,11 +120,25 @@ public final class TransferPeers {
 
   private Optional<Target> search(BlockRange gap, Now now) {
     long end = endOfSearch(gap, now);
-    return anyOf(best(gap, end, now), peer -> true)
+    return anyOf(best(gap, peer -> mayHaveBelow(end, peer, now), now), peer -> true)
         .map(peer -> {
           long begin = of(peer).absentBelow(now);
           long middle = begin + Long.divideUnsigned(endOf(peer, end) - begin, 2);
           return new Target(peer, new RemoteStateRequest(middle, middle));
+        });
+  }
+
+  /** Returns a repeated request to a peer that has denied the gap's first block, if one is due. */
+  private Optional<Target> repeat(BlockRange gap, long required, RangeRequests inFlight, Now now) {
+    Predicate<Reachable> isDue =
+        peer ->
+            isBelow(gap.from(), of(peer).absentBelow(now))
+                && of(peer).untilRound(now).isZero()
+                && inFlight.sentTo(peer.pkiId()).isEmpty();
+    return anyOf(best(gap, isDue, now), peer -> true)
+        .map(peer -> {
+          long number = of(peer).toRepeat(gap.from(), required);
+          return new Target(peer, new RemoteStateRequest(number, number));
         });
   }
 
@@ -123,7 +149,8 @@ public final class TransferPeers {
   private long endOfSearch(BlockRange gap, Now now) {
     long found = lowestPresent(gap);
     boolean isUnverified = lowestOf(gap, TransferPeer::unverified) == found && found != gap.to();
-    return isUnverified && !mayHaveBelow(found, gap, now) ? found + 1 : found;
+    boolean isDone = above(gap.from()).stream().noneMatch(peer -> mayHaveBelow(found, peer, now));
+    return isUnverified && isDone ? found + 1 : found;
   }
 
   /** Returns whether peers claim to have the block, but all of their copies are too large. */
@@ -144,11 +171,10 @@ public final class TransferPeers {
   }
 
   /**
-   * Returns the best peers to ask. A peer is considered only if it may have one of the gap's blocks
-   * below {@code end}. {@code StateTransferTest} and {@code
-   * RecoveryScenario.BEHIND_PARTIAL_LEDGERS} need the preferences.
+   * Returns the best candidates to ask for one of the gap's blocks. {@code StateTransferTest} and
+   * {@code RecoveryScenario.BEHIND_PARTIAL_LEDGERS} need the preferences.
    */
-  private List<Reachable> best(BlockRange gap, long end, Now now) {
+  private List<Reachable> best(BlockRange gap, Predicate<Reachable> isCandidate, Now now) {
     Set<PkiId> own = BlockPeers.idsOf(peers.ofOwnOrgAbove(gap.from()));
     Comparator<Reachable> rank =
         Comparator.<Reachable>comparingInt(peer -> of(peer).timeouts())
@@ -156,7 +182,7 @@ public final class TransferPeers {
             .thenComparing(peer -> of(peer).absentBelow(now) != 0);
     List<Reachable> ranked =
         above(gap.from()).stream()
-            .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
+            .filter(peer -> isCandidate.test(peer) && of(peer).pauseLeft(now).isZero())
             .filter(peer -> !oversized.contains(peer.pkiId(), gap.from()))
             .filter(peer -> own.contains(peer.pkiId()) || !source.isLeftToFetcher(gap.from(), now))
             .filter(peer -> unverified.mayAsk(peer.pkiId(), now))
@@ -182,16 +208,18 @@ public final class TransferPeers {
     return lowest;
   }
 
-  /**
-   * Returns whether any peer may have one of the gap's blocks below {@code end}. A peer may have a
-   * block if it claims to have the block and is not known to be missing it.
-   */
-  public boolean mayHaveBelow(long end, BlockRange gap, Now now) {
-    return above(gap.from()).stream().anyMatch(peer -> mayHaveBelow(end, peer, now));
-  }
-
+  /** Returns whether a peer claims a block below {@code end} that it is not known to lack. */
   private boolean mayHaveBelow(long end, Reachable peer, Now now) {
     return isBelow(of(peer).absentBelow(now), endOf(peer, end));
+  }
+
+  /**
+   * Returns whether every peer that claims to have the gap's first block has confirmed that it has
+   * none of the gap's blocks below {@code end}.
+   */
+  public boolean allLackBelow(long end, BlockRange gap, Now now) {
+    return above(gap.from()).stream()
+        .allMatch(peer -> of(peer).hasConfirmedLackOf(endOf(peer, end) - 1, now));
   }
 
   /** Returns the peer's claimed ledger height, capped at {@code end}. */
@@ -199,22 +227,20 @@ public final class TransferPeers {
     return lower(end, peers.heightClaimedBy(peer.pkiId()));
   }
 
-  /** Returns whether the peer has responded that it does not have the block. */
+  /** Returns whether the peer has confirmed that it does not have the block. */
   public boolean lacks(PkiId peer, long number, Now now) {
-    return known.containsKey(peer) && isBelow(number, stored(peer).absentBelow(now));
+    return known.containsKey(peer) && stored(peer).hasConfirmedLackOf(number, now);
   }
 
-  /** Returns whether any peer has responded that it does not have the block. */
+  /** Returns whether any peer has confirmed that it does not have the block. */
   public boolean isAnyLacking(long number, Now now) {
     return known.keySet().stream().anyMatch(peer -> lacks(peer, number, now));
   }
 
-  /**
-   * Returns the time until the first paused peer can be asked again, or empty if none is paused.
-   */
+  /** Returns the time until a pause ends or a round is due, or empty if neither is pending. */
   Optional<Duration> shortestPause(Now now) {
     return known.values().stream()
-        .map(peer -> peer.pauseLeft(now))
+        .flatMap(peer -> Stream.of(peer.pauseLeft(now), peer.untilRound(now)))
         .filter(Duration::isPositive)
         .min(Duration::compareTo);
   }

@@ -3,7 +3,8 @@
 /**
  * Requests ranges of older blocks from peers in any organization. {@code StateTransfer} sends the
  * requests, and {@code RangeRequests} tracks them. {@code TransferPeers} chooses the peer and the
- * range, based on how each {@code TransferPeer} has responded.
+ * range, based on how each {@code TransferPeer} has responded. {@code Backoff} spaces out the
+ * requests to a peer that is silent or has denied a block.
  */
 @InternalApi
 @NullMarked

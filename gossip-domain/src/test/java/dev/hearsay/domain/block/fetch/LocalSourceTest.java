@@ -149,7 +149,7 @@ final class LocalSourceTest {
     node.transfers.add(new Transfer(foreign.identity.pkiId(), progress));
     for (long nonce : List.of(1L, 1L, 1L, 2L, 2L)) {
       progress.advance(Progress.STEP_BYTES, fixture.time.now());
-      node.fetcher.source().awaiting(foreign.identity.pkiId(), nonce, fixture.time.now());
+      node.fetcher.source().awaiting(1, foreign.identity.pkiId(), nonce, fixture.time.now());
       fixture.advanceMillis(1_000);
     }
 
