@@ -3,7 +3,6 @@ package dev.hearsay.domain.pull;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.limit.Require;
-import java.util.function.Consumer;
 
 /**
  * Limits on a pull exchange.
@@ -54,47 +53,13 @@ public record PullLimits(
    * message.
    */
   public static PullLimits defaults() {
-    return new Builder().build();
-  }
-
-  /**
-   * Returns a modified copy of these limits, for example {@code with(values -> values.maxDigests =
-   * 100)}.
-   */
-  public PullLimits with(Consumer<Builder> change) {
-    Builder values = new Builder();
-    values.maxDigests = maxDigests;
-    values.maxDigestBytes = maxDigestBytes;
-    values.maxUpdateBytes = maxUpdateBytes;
-    values.maxPeerBytesPerSecond = maxPeerBytesPerSecond;
-    values.maxHellos = maxHellos;
-    values.maxHellosPerPeer = maxHellosPerPeer;
-    values.maxRequestsPerHello = maxRequestsPerHello;
-    change.accept(values);
-    return values.build();
-  }
-
-  /** Mutable values for building new limits, initialized to the defaults. */
-  public static final class Builder {
-    public int maxDigests = 10_000;
-    public int maxDigestBytes = 64;
-    public long maxUpdateBytes = 4 * MIB;
-    public long maxPeerBytesPerSecond = 16 * MIB;
-    public int maxHellos = 4_096;
-    public int maxHellosPerPeer = 8;
-    public int maxRequestsPerHello = 32;
-
-    private Builder() {}
-
-    private PullLimits build() {
-      return new PullLimits(
-          maxDigests,
-          maxDigestBytes,
-          maxUpdateBytes,
-          maxPeerBytesPerSecond,
-          maxHellos,
-          maxHellosPerPeer,
-          maxRequestsPerHello);
-    }
+    return new PullLimits(
+        /* maxDigests= */ 10_000,
+        /* maxDigestBytes= */ 64,
+        /* maxUpdateBytes= */ 4 * MIB,
+        /* maxPeerBytesPerSecond= */ 16 * MIB,
+        /* maxHellos= */ 4_096,
+        /* maxHellosPerPeer= */ 8,
+        /* maxRequestsPerHello= */ 32);
   }
 }

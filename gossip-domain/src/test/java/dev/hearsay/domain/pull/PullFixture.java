@@ -55,9 +55,9 @@ final class PullFixture {
   }
 
   /** The default settings with other limits. */
-  static PullSettings limited(Consumer<PullLimits.Builder> change) {
+  static PullSettings limited(Consumer<LoweredPullLimits> change) {
     return PullSettings.defaults()
-        .with(settings -> settings.limits = PullLimits.defaults().with(change));
+        .with(settings -> settings.limits = LoweredPullLimits.with(change));
   }
 
   Node node(String name) {

@@ -16,7 +16,7 @@ class PullSettingsTest {
     assertRejected("digestWaitTime", settings -> settings.digestWaitTime = Duration.ZERO);
     assertRejected("responseWaitTime", settings -> settings.responseWaitTime = Duration.ZERO);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> PullLimits.defaults().with(limits -> limits.maxDigests = 0));
+        .isThrownBy(() -> LoweredPullLimits.with(limits -> limits.maxDigests = 0));
   }
 
   private static void assertRejected(String name, Consumer<PullSettings.Builder> change) {

@@ -9,6 +9,7 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.msgstore.MemoryBudget;
+import dev.hearsay.domain.pull.LoweredPullLimits;
 import dev.hearsay.domain.pull.PullLimits;
 import dev.hearsay.domain.testing.TestRandomness;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** A store that holds blocks 10 to 19 and offers at most four of them at a time. */
 final class BlockStoreTest {
 
-  private static final PullLimits LIMITS = PullLimits.defaults().with(it -> it.maxDigests = 4);
+  private static final PullLimits LIMITS = LoweredPullLimits.with(it -> it.maxDigests = 4);
   private static final BlockSettings SETTINGS =
       BlockSettings.defaults()
           .withPull(BlockSettings.defaults().pull().with(it -> it.limits = LIMITS));
