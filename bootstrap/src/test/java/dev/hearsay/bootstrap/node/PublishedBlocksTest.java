@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.fixtures.SealCrypto;
@@ -41,11 +41,11 @@ class PublishedBlocksTest {
   }
 
   /** Notes channel, number and bytes of each block that it is to publish. */
-  private static GossipService nodeThatNotes(List<Object> arguments) {
+  private static CommitService nodeThatNotes(List<Object> arguments) {
     return StubbedNode.with(
         "gossipBlock",
         given -> {
-          arguments.addAll(given);
+          arguments.addAll(given.subList(0, 3));
           return CompletableFuture.completedStage(null);
         });
   }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node as the peer and a {@link ChannelLog} see it: the gossip service, and the operations that
@@ -27,10 +28,12 @@ public interface CommitService extends GossipService {
   @InternalApi
   void ledgerGrew(Input.Command.UpdateLedgerHeight update);
 
-  /** Gossips a block, and may complete {@code accepted} before waiting for the network. */
+  /**
+   * Gossips a ledger's block, and may complete {@code accepted} before it waits for the network.
+   */
   @InternalApi
   CompletionStage<Void> gossipBlock(
-      ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted);
+      ChannelId channel, long number, Bytes block, @Nullable CompletableFuture<Reply> accepted);
 
   /**
    * Subscribes to a channel's blocks on behalf of a ledger. While too many blocks are unread, only

@@ -37,6 +37,10 @@ final class Ledgers {
     readers.put(channel, ledger);
   }
 
+  boolean contains(ChannelId channel) {
+    return readers.containsKey(channel);
+  }
+
   void remove(ChannelId channel) {
     readers.remove(channel);
   }

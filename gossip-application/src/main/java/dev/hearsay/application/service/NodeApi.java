@@ -44,14 +44,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Implements the calls of {@link GossipService} for a {@link RunningNode}. A query reads the node's
  * view. Any other call is checked on the caller's thread, and then becomes a command. Thread-safe.
  */
 abstract class NodeApi implements CommitService {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
   private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
@@ -75,6 +80,7 @@ abstract class NodeApi implements CommitService {
   /** The number of each channel's joins that have not completed. */
   private final Map<ChannelId, Integer> joining = new ConcurrentHashMap<>();
 
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile boolean mayBeListed;
   private volatile boolean isFullNode;
 
@@ -248,7 +254,23 @@ abstract class NodeApi implements CommitService {
   @Override
   public CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel) {
     Arguments.requireComplete("channel", channel);
+    warnIfLedgerIsBypassed(channel, "updateLedgerHeight");
     return commands.execute(new Command.UpdateLedgerHeight(channel, height));
+  }
+
+  /**
+   * Gossip never delivers a block that was gossiped locally or is below a reported height, so a
+   * ledger that the node fills would miss that block. Such a ledger uses the internal overloads.
+   */
+  private void warnIfLedgerIsBypassed(ChannelId channel, String method) {
+    if (ledgers.contains(channel) && isInOrJoining(channel) && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "channel '{}': {} bypasses the node's ledger, which can stall the ledger and the block"
+              + " consumer; pass blocks to EmbeddedNode.publish or ChannelLog.publish, which also"
+              + " report the height",
+          channel,
+          method);
+    }
   }
 
   @InternalApi
@@ -332,6 +354,9 @@ abstract class NodeApi implements CommitService {
   @Override
   public CompletionStage<Void> gossip(GossipMessage message) {
     Arguments.requireComplete("message", message);
+    if (message.content() instanceof Content.DataMessage) {
+      warnIfLedgerIsBypassed(message.channel(), "gossip");
+    }
     return publishing.gossip(message, null);
   }
 
@@ -339,13 +364,14 @@ abstract class NodeApi implements CommitService {
   public CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
     Arguments.requireComplete("channel", channel);
     Arguments.requireComplete("block", block);
-    return publishing.gossip(messageOf(channel, number, block), null);
+    warnIfLedgerIsBypassed(channel, "gossipBlock");
+    return gossipBlock(channel, number, block, /* accepted= */ null);
   }
 
   @InternalApi
   @Override
   public CompletionStage<Void> gossipBlock(
-      ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted) {
+      ChannelId channel, long number, Bytes block, @Nullable CompletableFuture<Reply> accepted) {
     return publishing.gossip(messageOf(channel, number, block), accepted);
   }
 

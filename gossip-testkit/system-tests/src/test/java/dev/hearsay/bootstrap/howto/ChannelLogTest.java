@@ -30,6 +30,7 @@ import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -103,6 +104,19 @@ class ChannelLogTest {
     }
     store.savePosition(chain.size() + 1);
     return store;
+  }
+
+  @Test
+  void onlyAHeightThatBypassesTheStoreCausesAWarning() {
+    try (LogCapture log = new LogCapture("hearsay.node")) {
+      GossipService node = nodes.start("a", ORG);
+      follow(node, new InMemoryChannelStore()).publish(1, chain(1, "data").getFirst());
+      assertThat(log.lines()).noneMatch(line -> line.contains("bypasses"));
+
+      node.updateLedgerHeight(5, CHANNEL);
+
+      assertThat(log.lines()).anyMatch(line -> line.contains("updateLedgerHeight bypasses"));
+    }
   }
 
   private static void assertWaits(ChannelLog log, String reason) {

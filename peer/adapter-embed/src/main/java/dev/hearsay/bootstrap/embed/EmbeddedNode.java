@@ -79,7 +79,7 @@ public final class EmbeddedNode implements AutoCloseable {
       ChannelManager channels,
       Callbacks callbacks,
       Closer resources) {
-    this.service = new LedgerBypassWarning(node.service(), channels);
+    this.service = node.service();
     this.endpoint = endpoint;
     this.publisher = node.publisher();
     this.channels = channels;

@@ -57,7 +57,7 @@ class LedgerBypassWarningTest {
   }
 
   private List<String> warnings() {
-    return log.lines().stream().filter(line -> line.contains("service()")).toList();
+    return log.lines().stream().filter(line -> line.contains("bypasses")).toList();
   }
 
   static Stream<Named<Consumer<GossipService>>> bypasses() {

@@ -90,7 +90,7 @@ public record ServiceGossip(CommitService service, ChannelId channel) implements
 
   @Override
   public CompletionStage<Void> publish(long number, Bytes block) {
-    return service.gossipBlock(channel, number, block);
+    return service.gossipBlock(channel, number, block, /* accepted= */ null);
   }
 
   @Override

@@ -2,7 +2,7 @@
 
 package dev.hearsay.peer.operate;
 
-import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
@@ -39,9 +39,10 @@ public final class PublishedBlocks {
   }
 
   /** Republishes the blocks through a node. A peer that already has a block drops the duplicate. */
-  public synchronized void republish(GossipService service) {
+  public synchronized void republish(CommitService service) {
     for (Published block : blocks.all()) {
-      var _ = service.gossipBlock(block.channel(), block.number(), block.block());
+      var _ =
+          service.gossipBlock(block.channel(), block.number(), block.block(), /* accepted= */ null);
     }
   }
 }

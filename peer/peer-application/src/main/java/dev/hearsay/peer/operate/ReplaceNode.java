@@ -58,7 +58,7 @@ public record ReplaceNode(
           next,
           node -> {
             contacts.forEach(node.service()::contact);
-            published.republish(node.service());
+            published.republish(node.commitService());
           });
     } catch (RuntimeException e) {
       onFailure.accept(

@@ -4,6 +4,7 @@ package dev.hearsay.peer.startup;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.RunningNode;
@@ -65,6 +66,12 @@ public final class FullNode implements ChannelHost, AutoCloseable {
 
   /** Returns the gossip node. */
   public GossipService service() {
+    return service;
+  }
+
+  /** Returns the gossip node, with the operations that only the peer uses. */
+  @InternalApi
+  public CommitService commitService() {
     return service;
   }
 
