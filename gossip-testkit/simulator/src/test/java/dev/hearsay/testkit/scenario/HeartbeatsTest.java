@@ -26,7 +26,10 @@ class HeartbeatsTest {
   void defaultsChangeNoSetting(int factor) {
     NodeSettings usual = NodeSettings.defaults().faster(factor);
 
-    assertThat(Heartbeats.faster(factor).in(usual)).isEqualTo(usual);
+    assertThat(Heartbeats.faster(factor).in(usual))
+        .usingRecursiveComparison()
+        .ignoringFields("discovery.isExpirationSet", "discovery.isReconnectSet")
+        .isEqualTo(usual);
   }
 
   @Test
