@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
@@ -143,7 +144,7 @@ final class LateJoiner implements SimulationListener {
 
   private void commit() {
     while (waiting.containsKey(height)) {
-      int bytes = waiting.remove(height++);
+      int bytes = Objects.requireNonNull(waiting.remove(height++));
       waitingBytes -= bytes;
       if (!isSubscriber) {
         read(node, bytes);

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -141,11 +143,8 @@ final class SuppliersAndReaders implements SimulationListener {
 
   /** Waits until every reader has every block. */
   void finish() {
-    simulation
-        .runUntil(
-            () -> readers.stream().allMatch(reader -> heightOf(reader) == height()),
-            Duration.ofMinutes(30))
-        .orElseThrow(() -> new AssertionError("the readers have not caught up"));
+    BooleanSupplier isLevel = () -> readers.stream().allMatch(each -> heightOf(each) == height());
+    assertThat(simulation.runUntil(isLevel, Duration.ofMinutes(30))).isPresent();
   }
 
   /** Returns the reader that has most recently asked a supplier for blocks. */

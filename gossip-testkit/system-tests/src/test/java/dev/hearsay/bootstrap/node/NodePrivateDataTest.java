@@ -210,7 +210,7 @@ class NodePrivateDataTest extends NodeFixture {
     try (Stream<Path> files = Files.walk(directory)) {
       return files
           .filter(file -> file.endsWith(isEmbedded ? "blocks.private" : "transientstore.mv"))
-          .max(Comparator.comparing(file -> file.toFile().length()))
+          .max(Comparator.comparingLong(file -> file.toFile().length()))
           .orElseThrow();
     }
   }

@@ -90,6 +90,7 @@ final class FixedModeShare extends FileSystemProvider {
   }
 
   @Override
+  @SuppressWarnings("StreamResourceLeak") // The caller closes the stream.
   public DirectoryStream<Path> newDirectoryStream(
       Path path, DirectoryStream.Filter<? super Path> filter) throws IOException {
     return Files.newDirectoryStream(local(path), filter);
