@@ -54,11 +54,11 @@ final class PeerKeys {
 
   // ---- TLS ----
 
-  static final Key<Boolean> TLS_ENABLED = key("peer.tls.enabled", ValueParser.EXPLICIT, false);
+  static final Key<Boolean> TLS_ENABLED = protection("peer.tls.enabled");
   static final Key<String> TLS_CERT = text("peer.tls.cert.file", "");
   static final Key<String> TLS_KEY = text("peer.tls.key.file", "");
   static final Key<String> TLS_ROOT_CERT = text("peer.tls.rootcert.file", "");
-  static final Key<Boolean> TLS_CLIENT_AUTH = bool("peer.tls.clientAuthRequired", false);
+  static final Key<Boolean> TLS_CLIENT_AUTH = protection("peer.tls.clientAuthRequired");
   static final Key<List<String>> TLS_CLIENT_ROOTS = paths("peer.tls.clientRootCAs.files");
   static final Key<String> TLS_CLIENT_CERT = text("peer.tls.clientCert.file", "");
   static final Key<String> TLS_CLIENT_KEY = text("peer.tls.clientKey.file", "");
@@ -91,11 +91,11 @@ final class PeerKeys {
 
   static final Key<String> OPERATIONS_ADDRESS = text("operations.listenAddress", "127.0.0.1:9443");
 
-  static final Key<Boolean> OPERATIONS_TLS_ENABLED = bool("operations.tls.enabled", false);
+  static final Key<Boolean> OPERATIONS_TLS_ENABLED = protection("operations.tls.enabled");
   static final Key<String> OPERATIONS_TLS_CERT = text("operations.tls.cert.file", "");
   static final Key<String> OPERATIONS_TLS_KEY = text("operations.tls.key.file", "");
   static final Key<Boolean> OPERATIONS_TLS_CLIENT_AUTH =
-      bool("operations.tls.clientAuthRequired", false);
+      protection("operations.tls.clientAuthRequired");
   static final Key<List<String>> OPERATIONS_TLS_CLIENT_ROOTS =
       paths("operations.tls.clientRootCAs.files");
 
@@ -146,7 +146,7 @@ final class PeerKeys {
   /**
    * Whether the admin API uses the {@code operations.tls} files and requires client certificates.
    */
-  static final Key<Boolean> ADMIN_TLS = bool("hearsay.adminTls", false);
+  static final Key<Boolean> ADMIN_TLS = protection("hearsay.adminTls");
 
   /**
    * Whether the admin API, when it runs without TLS, exposes the node's state to any client that
@@ -283,6 +283,11 @@ final class PeerKeys {
 
   private static Key<Boolean> bool(String path, boolean fallback) {
     return key(path, ValueParser.BOOLEAN, fallback);
+  }
+
+  /** A switch that a template's missing variable must not turn off. */
+  private static Key<Boolean> protection(String path) {
+    return key(path, ValueParser.EXPLICIT, false);
   }
 
   private static Key<Integer> number(String path, int fallback) {

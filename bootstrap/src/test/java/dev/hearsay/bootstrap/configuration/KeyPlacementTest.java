@@ -150,6 +150,23 @@ class KeyPlacementTest extends ConfigFixture {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "operations.tls.enabled",
+        "operations.tls.clientAuthRequired",
+        "hearsay.adminTls",
+        "peer.tls.clientAuthRequired"
+      })
+  void emptyStringTurnsNoProtectionOff(String key) {
+    assertThatThrownBy(() -> values(key + ": ''").get(protectionNamed(key)))
+        .hasMessageContainingAll(key, "it is empty");
+  }
+
+  private static Key<?> protectionNamed(String path) {
+    return KeyCatalog.ofFabric().find(path).orElseThrow();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"None", "<no value>", "${TLS}"})
   void placeholderForASwitchOrASectionIsRejected(String written) {
     assertThat(config.errorOf("hearsay:\n  adminTls: " + written)).contains("hearsay.adminTls is ");
