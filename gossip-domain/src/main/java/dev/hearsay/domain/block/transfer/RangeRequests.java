@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The outstanding range requests. There is at most one per peer, and their ranges never overlap.
- * Requests that timed out recently are remembered, so that late responses are still accepted.
+ * The outstanding range requests. There is at most one per peer, and their ranges overlap only if a
+ * response is {@linkplain TransferPeers#second late}. Requests that timed out recently are
+ * remembered, so that late responses are still accepted.
  */
 final class RangeRequests {
 
@@ -64,6 +65,11 @@ final class RangeRequests {
   /** Returns whether a request with the given nonce is outstanding or has timed out recently. */
   boolean contains(long nonce) {
     return find(nonce).isPresent() || expired.containsKey(nonce);
+  }
+
+  /** Returns whether another outstanding request includes the given request's first block. */
+  boolean overlap(Request one) {
+    return requests.stream().filter(request -> request.covers(one.range().first())).count() > 1;
   }
 
   /** Marks a request as timed out. */

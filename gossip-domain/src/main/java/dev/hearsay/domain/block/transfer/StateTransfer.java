@@ -284,6 +284,10 @@ public final class StateTransfer {
     Duration left = allRequests.timeLeft(request.range().first(), now);
     if (left.isPositive()) {
       timers.schedule(left, new BlockTimer.StateResponseOverdue(nonce));
+      long first = request.range().first();
+      if (allRequests.isArriving(first, now) && isStillWanted(first)) {
+        peers.second(request, requests, now).ifPresent(target -> send(target, now));
+      }
       reportWaiting(now);
     } else {
       expire(request, now);
@@ -366,7 +370,7 @@ public final class StateTransfer {
     isServed = isUseful || (isServed && !requests.isEmpty());
     if (!isUseful) {
       peers.lacks(request.peer(), request.range(), now);
-    } else if (wasRefused(first)) {
+    } else if (isStillWanted(first)) {
       peers.rejected(request.peer(), now);
     } else {
       peers.answered(request.peer(), request.range());
@@ -376,10 +380,10 @@ public final class StateTransfer {
   }
 
   /**
-   * Returns whether a block that just arrived is still wanted, meaning that it was not delivered
-   * and is not being verified.
+   * Returns whether a block is still wanted, meaning that it was not delivered and is not being
+   * verified.
    */
-  private boolean wasRefused(long number) {
+  private boolean isStillWanted(long number) {
     return wantedFrom(number).filter(range -> range.from() == number).isPresent();
   }
 

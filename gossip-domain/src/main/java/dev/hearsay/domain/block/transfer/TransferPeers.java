@@ -12,6 +12,7 @@ import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.block.state.UnverifiedSenders;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
@@ -43,12 +44,17 @@ import java.util.stream.Stream;
  */
 public final class TransferPeers {
 
+  private static final int MAX_SLOW = 1_000;
+
   private final BlockPeers peers;
   private final OversizedBlocks oversized;
   private final UnverifiedSenders unverified;
   private final LocalSource source;
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
+
+  /** The peers that have been late with a response. */
+  private final Set<PkiId> slow = BoundedCollections.set(MAX_SLOW);
 
   /**
    * The initial span for peers that have not been asked yet, taken from the most recent result.
@@ -107,6 +113,27 @@ public final class TransferPeers {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
         .flatMap(preferred -> randomness.choose(suitable, 1, preferred.and(isFree)).stream())
         .findFirst();
+  }
+
+  /**
+   * Records that a response is late, and returns a second request for its blocks if the response
+   * comes from another organization. The local organization would otherwise wait for one peer's
+   * slow uplink. A peer that has been late itself is never asked, so if all peers share a slow
+   * link, second requests soon end. See {@code OtherOrganizationsTest}.
+   */
+  Optional<Target> second(RangeRequests.Request late, RangeRequests inFlight, Now now) {
+    slow.add(late.peer());
+    if (BlockPeers.idsOf(peers.ofOwnOrg()).contains(late.peer()) || inFlight.overlap(late)) {
+      return Optional.empty();
+    }
+    BlockRange blocks = new BlockRange(late.range().first(), late.range().last() + 1);
+    Predicate<Reachable> isCandidate =
+        peer ->
+            !slow.contains(peer.pkiId())
+                && inFlight.sentTo(peer.pkiId()).isEmpty()
+                && mayHaveBelow(blocks.from() + 1, peer, now);
+    return anyOf(best(blocks, isCandidate, now), _ -> true)
+        .map(peer -> new Target(peer, late.range()));
   }
 
   /** Forgets the peers that do not claim to have the given block, unless they are still paused. */

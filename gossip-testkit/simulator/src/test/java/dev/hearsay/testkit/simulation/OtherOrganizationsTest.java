@@ -113,6 +113,21 @@ final class OtherOrganizationsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 1000000, 5", "2, 2000000, 6"})
+  void oneSupplierWithASlowUplinkDelaysNoBlockForLong(long seed, int size, int intervalSeconds) {
+    SuppliersAndReaders network = new SuppliersAndReaders(seed, 3, 4, NodeSettings.defaults());
+    network.append(10, SMALL, ofSeconds(1));
+    network.simulation.limitUplink(network.suppliers.get(1), /* bytesPerSecond= */ 60_000);
+
+    int first = network.height();
+    network.append(15, size, ofSeconds(intervalSeconds));
+    network.finish();
+
+    assertThat(network.delaysFrom(first).getLast()).isLessThan(ofSeconds(9));
+    assertThat(network.crossingsFrom(first)).contains(2).allMatch(copies -> copies <= 2);
+  }
+
   enum Failure {
     KILLED,
     FROZEN,
