@@ -74,6 +74,9 @@ public final class MvTransientStore implements TransientStore {
   /** The earliest time at which the file may be rewritten again. */
   private long rewriteAt = System.nanoTime();
 
+  /** Whether the file was closed only to release a large value, which reopening must not read. */
+  private boolean wasClosedForMemory;
+
   private volatile long memoryBytes = Long.MAX_VALUE;
   private volatile boolean wasOpenedEmpty;
   private volatile boolean wasOfferedData;
@@ -272,6 +275,7 @@ public final class MvTransientStore implements TransientStore {
         rewriteIfDue(current);
       } else {
         file = null;
+        wasClosedForMemory = true;
         current.close();
       }
     });
@@ -313,7 +317,8 @@ public final class MvTransientStore implements TransientStore {
       throw unusable;
     }
     try {
-      StoreFile opened = StoreFile.open(path, maxBytes);
+      StoreFile opened = StoreFile.open(path, maxBytes, /* checksData= */ !wasClosedForMemory);
+      wasClosedForMemory = false;
       file = opened;
       wasOpenedEmpty = opened.data().bytes() == 0;
       unusable = null;

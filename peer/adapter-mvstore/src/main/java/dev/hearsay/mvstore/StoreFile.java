@@ -20,12 +20,14 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.type.DataType;
+import org.jspecify.annotations.Nullable;
 
 /** The open file of an {@link MvTransientStore}. Confined to one thread. */
 final class StoreFile {
@@ -60,17 +62,26 @@ final class StoreFile {
   private final Path file;
   private final CrashSafeFileStore disk;
   private final MVStore store;
-  private final MVMap<String, TransientEntry> entries;
   private final MVMap<String, String> index;
   private final TransientData data;
+
+  /** Opened on demand, because that reads the root page, which can hold a large value. */
+  private @Nullable MVMap<String, TransientEntry> entries;
 
   private StoreFile(Path file, CrashSafeFileStore disk, MVStore store, long maxBytes) {
     this.file = file;
     this.disk = disk;
     this.store = store;
-    this.entries = map("data", new EntryType());
     this.index = map("index", TextType.INSTANCE);
-    this.data = new TransientData(table(entries), table(index), maxBytes, this::saveLarge);
+    this.data =
+        new TransientData(table(this::entries), table(() -> index), maxBytes, this::saveLarge);
+  }
+
+  private MVMap<String, TransientEntry> entries() {
+    if (entries == null) {
+      entries = map("data", new EntryType());
+    }
+    return entries;
   }
 
   /**
@@ -79,6 +90,15 @@ final class StoreFile {
    * @throws UncheckedIOException if that fails; the message is a single line for the operator
    */
   static StoreFile open(Path path, long maxBytes) {
+    return open(path, maxBytes, /* checksData= */ true);
+  }
+
+  /**
+   * Opens a file like {@link #open(Path, long)}.
+   *
+   * @param checksData whether to read the data's root page now, which detects damage early
+   */
+  static StoreFile open(Path path, long maxBytes, boolean checksData) {
     try {
       create(path);
       Path file = path.toRealPath();
@@ -86,7 +106,7 @@ final class StoreFile {
         throw new MVStoreException(DataUtils.ERROR_FILE_LOCKED, "it is open in this process");
       }
       try {
-        StoreFile opened = start(file, maxBytes);
+        StoreFile opened = start(file, maxBytes, checksData);
         return opened.isToBeRewritten() ? opened.rewrite(maxBytes) : opened;
       } catch (IOException | RuntimeException | Error failure) {
         OPEN.remove(file);
@@ -99,7 +119,7 @@ final class StoreFile {
     }
   }
 
-  private static StoreFile start(Path file, long maxBytes) throws IOException {
+  private static StoreFile start(Path file, long maxBytes, boolean checksData) throws IOException {
     CrashSafeFileStore disk = new CrashSafeFileStore();
     MVStore store = disk.openStore(file);
     try {
@@ -107,6 +127,9 @@ final class StoreFile {
         throw new IOException("it cannot be written");
       }
       StoreFile opened = new StoreFile(file, disk, store, maxBytes);
+      if (checksData) {
+        var _ = opened.entries();
+      }
       opened.data.repair();
       opened.save();
       return opened;
@@ -131,15 +154,15 @@ final class StoreFile {
     store.close();
     Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.forceDirectoryEntry(file);
-    return start(file, maxBytes);
+    return start(file, maxBytes, /* checksData= */ true);
   }
 
   private void copyTo(Path copy, long maxBytes) throws IOException {
     Files.deleteIfExists(copy);
     create(copy);
-    StoreFile target = start(copy, maxBytes);
+    StoreFile target = start(copy, maxBytes, /* checksData= */ true);
     try {
-      target.copy(entries, target.entries);
+      target.copy(entries(), target.entries());
       target.copy(index, target.index);
       target.save();
     } finally {
@@ -199,26 +222,26 @@ final class StoreFile {
         name, new MVMap.Builder<String, V>().keyType(TextType.INSTANCE).valueType(values));
   }
 
-  private static <V> Table<V> table(MVMap<String, V> map) {
+  private static <V> Table<V> table(Supplier<MVMap<String, V>> map) {
     return new Table<>() {
       @Override
       public Optional<V> get(String key) {
-        return Optional.ofNullable(map.get(key));
+        return Optional.ofNullable(map.get().get(key));
       }
 
       @Override
       public void put(String key, V value) {
-        map.put(key, value);
+        map.get().put(key, value);
       }
 
       @Override
       public void remove(String key) {
-        map.remove(key);
+        map.get().remove(key);
       }
 
       @Override
       public Optional<String> ceilingKey(String key) {
-        return Optional.ofNullable(map.ceilingKey(key));
+        return Optional.ofNullable(map.get().ceilingKey(key));
       }
     };
   }
@@ -284,7 +307,9 @@ final class StoreFile {
   boolean shrinkTo(long bytes) {
     disk.limitCache(bytes / 2);
     data.limitMemory(bytes / 4);
-    return entries.sizeAsLong() > 1 || entries.getRootPage().getMemory() <= bytes;
+    return entries == null
+        || entries.sizeAsLong() > 1
+        || entries.getRootPage().getMemory() <= bytes;
   }
 
   void close() {

@@ -183,9 +183,13 @@ public final class TransientData {
    * dev.hearsay.domain.port.TransientStore#committed}.
    */
   public void committed(ChannelId channel, long block, List<String> txIds) {
+    // Usually, the index suffices. A lookup in the data reads the neighboring values too.
+    boolean isAllPlaced = tables.bytes() == tables.removableBytes();
     for (int position = 0; position < txIds.size(); position++) {
       String transaction = transactionKey(channel, txIds.get(position));
-      if (tables.keysOf(transaction).isEmpty()) {
+      if (isAllPlaced
+          ? tables.placeOf(transaction).isEmpty()
+          : tables.keysOf(transaction).isEmpty()) {
         recent.putIfAbsent(transaction, new Place(block, position, 0));
       } else if (tables.placeOf(transaction).isEmpty()) {
         tables.place(channel, transaction, block, position);

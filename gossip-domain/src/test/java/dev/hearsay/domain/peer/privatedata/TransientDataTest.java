@@ -40,6 +40,7 @@ class TransientDataTest {
 
   private final class SavedTable<V> implements Table<V> {
     private final TreeMap<String, V> values = new TreeMap<>();
+    private int searches;
 
     @Override
     public Optional<V> get(String key) {
@@ -66,6 +67,7 @@ class TransientDataTest {
 
     @Override
     public Optional<String> ceilingKey(String key) {
+      searches++;
       return Optional.ofNullable(values.ceilingKey(key));
     }
 
@@ -128,6 +130,21 @@ class TransientDataTest {
       again.repair();
       assertComplete(again);
     }
+  }
+
+  @Test
+  void blockDoesNotSearchTheDataOnceAllOfItIsCommitted() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(100, 0), new OneKey());
+    store.committed(CHANNEL, 10, List.of("tx1"));
+    data.searches = 0;
+
+    store.committed(CHANNEL, 11, List.of("tx1", "late"));
+
+    assertThat(data.searches).isZero();
+    store.put(CHANNEL, payload("late", "a"), new Lifetime(100, 0), new OneKey());
+    assertThat(store.txIdAt(CHANNEL, 10, 0)).contains("tx1");
+    assertThat(store.txIdAt(CHANNEL, 11, 1)).contains("late");
   }
 
   @Test

@@ -11,8 +11,10 @@ import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.wire.FabricWriteSets;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The private data stores of a node with many channels. */
@@ -74,6 +78,37 @@ class LazyStoresTest {
 
       assertThat(stores.find(FIRST, "tx1", "code", "secrets")).hasSize(1);
       assertThat(stores.find(ahead, "tx1", "code", "secrets")).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @EnabledOnOs(OS.LINUX)
+  void committedValueThatExceedsAFilesShareIsNotReadForLaterBlocks() {
+    CommandResult result = ChildProcess.jvm(Committing.class).arguments(directory.toString()).run();
+
+    assertThat(Long.parseLong(result.out().strip())).isLessThan(10L * BUDGET);
+  }
+
+  /** Prints how many bytes the process reads for 100 blocks that follow a large value's block. */
+  static final class Committing {
+    private Committing() {}
+
+    public static void main(String[] arguments) throws IOException {
+      try (LazyStores stores = stores(id -> Optional.of(Path.of(arguments[0], id + ".mv")))) {
+        put(stores, FIRST, "large", 2 * BUDGET);
+        stores.committed(FIRST, 5, List.of("large"));
+        long before = bytesRead();
+        for (long block = 6; block < 106; block++) {
+          stores.committed(FIRST, block, List.of("tx" + block));
+        }
+        System.out.println(bytesRead() - before);
+      }
+    }
+
+    private static long bytesRead() throws IOException {
+      String line = Files.readAllLines(Path.of("/proc/self/io")).getFirst();
+      return Long.parseLong(line.substring("rchar: ".length()));
     }
   }
 
