@@ -676,7 +676,8 @@ class PrivateDataHandlerTest {
             });
 
     assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
-    assertThat(replayed).isEqualTo(LongStream.range(reached, 12).boxed().toList());
+    // The first read only shows that the ledger has more than its join block.
+    assertThat(replayed.stream().skip(1)).isEqualTo(LongStream.range(reached, 12).boxed().toList());
   }
 
   @ParameterizedTest
@@ -687,6 +688,43 @@ class PrivateDataHandlerTest {
     handle(store).resume(CHANNEL, 12, number -> read(number).filter(_ -> number != lacking));
 
     assertThat(served("tx1")).isEmpty();
+  }
+
+  private void reportHeightOfEndorser(long height) {
+    done(endorser.updateLedgerHeight(height, CHANNEL));
+    await()
+        .atMost(TIMEOUT)
+        .until(() ->
+            keeper.peersOfChannel(CHANNEL).stream()
+                .anyMatch(peer -> peer.properties().ledgerHeight() == height));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 4})
+  void nodeWithoutALedgerServesNothingUntilItHasCaughtUp(long joinBlock) throws Exception {
+    runUpTo(10);
+    reportHeightOfEndorser(12);
+
+    PrivateDataHandler handler = handle(store);
+    handler.resume(CHANNEL, joinBlock + 1, number -> read(number).filter(_ -> number == joinBlock));
+    for (long number = joinBlock + 1; number < 12; number++) {
+      assertThat(served("tx1")).isEmpty();
+      handler.committed(CHANNEL, number, read(number).orElseThrow());
+    }
+
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
+    reportHeightOfEndorser(13);
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
+  }
+
+  @Test
+  void nodeWithALedgerServesItsDataWhileItCatchesUp() throws Exception {
+    runUpTo(12);
+    reportHeightOfEndorser(100);
+
+    handle(store).resume(CHANNEL, 12, PrivateDataHandlerTest::read);
+
+    assertThat(served("tx1")).containsExactly(Bytes.utf8("bob"));
   }
 
   @Test

@@ -315,9 +315,9 @@ public final class NodeBuilder {
 
   /**
    * Stores the private data of the channels without a block log in a directory, so that the data
-   * survives a restart. By default, those channels keep their private data in memory. Without a
-   * block log, the node cannot replay a purge that the store has missed in a crash or an outage. It
-   * serves the purged data until it receives or skips that block again.
+   * survives a restart. By default, those channels keep their private data in memory. After a
+   * restart, the node serves the data once it has caught up with its peers, because it has no block
+   * log from which to replay purges.
    *
    * @param directory a directory that no other node uses. The node creates the directory and the
    *     file {@code transientstore.mv} when the first data arrives

@@ -10,6 +10,7 @@ import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.config.CollectionConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -144,6 +145,9 @@ public final class PrivateDataHandler implements AutoCloseable {
 
   /** The number of the last block that was reported in each channel. */
   private final Map<ChannelId, Long> lastBlocks = new ConcurrentHashMap<>();
+
+  /** The channels that have started again at their join block, and have not caught up yet. */
+  private final Set<ChannelId> startedOver = ConcurrentHashMap.newKeySet();
 
   /** The most recent pass over the waiting blocks. Guarded by this object. */
   private CompletableFuture<Void> lastPass = CompletableFuture.completedFuture(null);
@@ -326,8 +330,8 @@ public final class PrivateDataHandler implements AutoCloseable {
     if (waiting.mayPurge(channel) && late.isDone()) {
       awaitStore(channel, processWaitingBlocks(storeExecutor()));
     }
-    if (waiting.mayPurge(channel)) {
-      throw new IllegalStateException("blocks that may purge data are waiting for the store");
+    if (waiting.mayPurge(channel) || isCatchingUp(channel)) {
+      throw new IllegalStateException("the store has yet to see blocks that may purge data");
     }
     Signers signer =
         AdapterException.call(
@@ -354,6 +358,21 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
     reportTime(channel, PrivateDataStep.RETRIEVE, begin);
     return elements;
+  }
+
+  private boolean isCatchingUp(ChannelId channel) {
+    if (!startedOver.contains(channel)) {
+      return false;
+    }
+    List<ChannelPeer> peers = service.peersOfChannel(channel);
+    long height = lastBlocks.getOrDefault(channel, 0L) + 1;
+    boolean isBehind =
+        peers.stream()
+            .anyMatch(peer -> BlockNumbers.isBelow(height, peer.properties().ledgerHeight()));
+    if (!isBehind && !peers.isEmpty()) {
+      startedOver.remove(channel);
+    }
+    return isBehind;
   }
 
   private static Set<PrivateDataDigest> first(List<PrivateDataDigest> digests) {
@@ -394,10 +413,16 @@ public final class PrivateDataHandler implements AutoCloseable {
    * or in a crash. Until then, the channel's data is not served. Blocks that the ledger does not
    * have count as {@linkplain #skippedTo skipped}. A read that throws is repeated later.
    *
+   * <p>A ledger that has only its join block cannot supply the missed blocks. The data is then not
+   * served until the channel has reached the heights that its peers report.
+   *
    * @param height the number of the ledger's next block, unsigned
    */
   public void resume(ChannelId channel, long height, BlockReader ledger) {
     lastBlocks.merge(channel, height - 1, BlockNumbers::higher);
+    if (!store.isUnused()) {
+      startedOver.add(channel);
+    }
     if (BlockNumbers.isBelow(1, height)) {
       waiting.add(new WaitingBlock(channel, height, List.of(), List.of(), ledger));
       // A long replay on the store's own thread would delay the data from endorsers.
@@ -502,6 +527,9 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** Reports the blocks below {@code height} that the store has missed, or else skips them. */
   private void replay(ChannelId channel, long height, BlockReader ledger) {
     long next = store.resume(channel, height);
+    if (startedOver.contains(channel) && ledger.read(height - 2).isPresent()) {
+      startedOver.remove(channel);
+    }
     // The data that earlier blocks could purge has expired.
     long first = BlockNumbers.higher(next, height - BlockNumbers.lower(height, retention));
     for (long number = first; BlockNumbers.isBelow(number, height); number++) {
