@@ -53,6 +53,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The event loop in virtual time -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-application</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

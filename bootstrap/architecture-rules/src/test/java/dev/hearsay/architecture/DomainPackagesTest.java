@@ -127,10 +127,10 @@ final class DomainPackagesTest {
         "port",
         "time",
         "trust");
+    allow("configupdate", "config", "id", "policy", "port");
     // the peer's rules
     allow("election");
     allow("peer.privatedata", "id", "message", "port");
-    allow("peer.configupdate", "config", "id", "policy", "port");
     allow("peer.delivery", "config", "event", "id", "port", "time");
     allow("peer.election", "election", "peer.delivery", "id", "message", "port", "time");
   }

@@ -70,7 +70,7 @@ final class HexagonTest {
               named(
                   "application.privatedata.(PrivateData(Handler|Format)|InMemoryTransientStore|WaitingBlocks)"))
           .or(named("domain.election.ElectionSettings"))
-          .or(named("domain.port.(BackfillableLedger|BlockFormat|Ledger|Orderer(Client|Listener))"))
+          .or(named("domain.port.(BackfillableLedger|Ledger|Orderer(Client|Listener))"))
           .or(named("domain.(port.TransientStore|provider.TransientStoreProvider)"));
 
   /** A node that keeps ledgers: its use cases, and its rules, which are pure. */

@@ -25,8 +25,8 @@
  *       dev.hearsay.peer.participation.ChannelHost}.
  *   <li>Renewing certificates: {@link dev.hearsay.peer.operate.NodeFactory}.
  *   <li>Events: {@link dev.hearsay.peer.commit.CommitListener}.
- *   <li>Running a channel: {@link dev.hearsay.peer.eventloop.EventLoop} runs its state machines,
- *       which reach the gossip service through {@link dev.hearsay.peer.follower.ChannelGossip}. The
+ *   <li>Running a channel: {@link dev.hearsay.application.eventloop.EventLoop} runs its state machines,
+ *       which reach the gossip service through {@link dev.hearsay.application.follower.ChannelGossip}. The
  *       simulator replaces both.
  * </ul>
  *

@@ -2,8 +2,8 @@
 package dev.hearsay.wire.config;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision;
-import dev.hearsay.domain.peer.configupdate.ConfigUpdateValidator;
+import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;

@@ -4,7 +4,7 @@ package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.peer.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;

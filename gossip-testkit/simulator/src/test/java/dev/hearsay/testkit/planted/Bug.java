@@ -209,14 +209,14 @@ enum Bug {
 
   /** Updates need no signatures of administrators. */
   ADMINISTRATORS_NOT_CHECKED(
-      "domain.peer.configupdate.ConfigReplay",
+      "domain.configupdate.ConfigReplay",
       "isFulfilled",
       toAnswer(true),
       CommitInvariants.PROVEN_CONFIGURATION),
 
   /** Anybody may create a configuration transaction. */
   CREATOR_NOT_CHECKED(
-      "domain.peer.configupdate.ConfigUpdateValidator",
+      "domain.configupdate.ConfigUpdateValidator",
       "validate",
       withCall("count", CodeBuilder::iconst_1),
       CommitInvariants.PROVEN_CONFIGURATION),
@@ -261,7 +261,7 @@ enum Bug {
       2),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
-      "peer.follower.Follower", "makeDurable", toNothing(), CommitInvariants.PUBLISHED_IS_STORED),
+      "application.follower.Follower", "makeDurable", toNothing(), CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
       "domain.peer.delivery.BlockStream",
@@ -356,8 +356,9 @@ enum Bug {
             "peer.commit.",
             "peer.delivery.",
             "peer.history.",
-            "peer.follower.",
-            "domain.peer.configupdate.",
+            "application.follower.",
+            "application.judge.",
+            "domain.configupdate.",
             "domain.peer.delivery.",
             "domain.peer.election.")
         .anyMatch(owner::startsWith);

@@ -24,7 +24,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.application.follower.RefusedBlockException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

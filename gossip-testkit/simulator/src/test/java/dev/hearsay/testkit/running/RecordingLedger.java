@@ -3,7 +3,7 @@ package dev.hearsay.testkit.running;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.application.follower.RefusedBlockException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

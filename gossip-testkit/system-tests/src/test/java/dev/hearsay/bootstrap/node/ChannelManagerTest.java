@@ -26,7 +26,7 @@ import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.peer.follower.ServiceGossip;
+import dev.hearsay.application.service.ServiceGossip;
 import dev.hearsay.peer.history.BatchMemory;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.wire.msp.FabricMSPConfig;

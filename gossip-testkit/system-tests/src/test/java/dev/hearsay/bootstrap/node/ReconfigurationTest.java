@@ -325,7 +325,7 @@ class ReconfigurationTest extends NodeFixture {
   @Test
   void refusedConfigurationStopsItsChannelOnly() throws IOException, InterruptedException {
     ChannelFile second = file(folder.channel("other", folder.firstOrgInChannel(first)));
-    try (LogCapture log = new LogCapture("dev.hearsay.peer.follower");
+    try (LogCapture log = new LogCapture("dev.hearsay.application.follower");
         NodeProcess follower = start(genesis, second)) {
       awaitPeers(1);
       admin.publish(CHANNEL, orderer.next(10).serialized());
@@ -347,7 +347,7 @@ class ReconfigurationTest extends NodeFixture {
     publishRefused();
 
     for (int run = 0; run < 2; run++) {
-      try (LogCapture log = new LogCapture("dev.hearsay.peer.follower");
+      try (LogCapture log = new LogCapture("dev.hearsay.application.follower");
           NodeProcess follower = start(withBlockLog(genesis, blockLog))) {
         awaitLog(log, REFUSAL, 1);
         awaitHeight(follower, 2);

@@ -18,7 +18,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.NewConfigurations;
-import dev.hearsay.peer.follower.ClosingException;
+import dev.hearsay.application.follower.ClosingException;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;

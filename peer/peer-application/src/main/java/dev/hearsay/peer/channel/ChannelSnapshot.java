@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.commit.Committer;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.application.follower.RefusedBlockException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -14,7 +14,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.LedgerWriteException;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.application.follower.RefusedBlockException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 

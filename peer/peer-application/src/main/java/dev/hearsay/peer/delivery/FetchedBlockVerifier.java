@@ -9,7 +9,7 @@ import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.peer.follower.Follower;
+import dev.hearsay.application.follower.Follower;
 import java.util.Optional;
 
 /** Verifies the blocks that a node fetches outside of gossip, from orderers or from peers. */

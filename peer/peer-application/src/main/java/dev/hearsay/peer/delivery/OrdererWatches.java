@@ -12,7 +12,7 @@ import dev.hearsay.domain.peer.delivery.OrdererWatch;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import java.util.function.Function;
 
 /** Connects an {@link OrdererWatch} to an orderer client and to the loop that runs the watch. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.history;
 
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

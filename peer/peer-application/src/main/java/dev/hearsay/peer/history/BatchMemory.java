@@ -2,7 +2,7 @@
 package dev.hearsay.peer.history;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

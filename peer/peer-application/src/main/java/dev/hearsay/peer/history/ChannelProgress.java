@@ -9,7 +9,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.WorkMeter;
 import dev.hearsay.peer.WorkMeter.Reading;
-import dev.hearsay.peer.follower.ChannelGossip;
+import dev.hearsay.application.follower.ChannelGossip;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

@@ -7,8 +7,8 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
-import dev.hearsay.peer.eventloop.LoopScope;
-import dev.hearsay.peer.follower.ChannelGossip;
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
 import java.util.function.Supplier;
 
 /**

@@ -13,7 +13,7 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;

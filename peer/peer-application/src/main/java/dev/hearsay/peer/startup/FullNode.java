@@ -18,7 +18,7 @@ import dev.hearsay.peer.channel.ChannelManager.ChannelInfo;
 import dev.hearsay.peer.channel.LedgerPublisher;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.delivery.SharedOrdererClient;
-import dev.hearsay.peer.follower.ServiceGossip;
+import dev.hearsay.application.service.ServiceGossip;
 import dev.hearsay.peer.history.BatchMemory;
 import dev.hearsay.peer.participation.ChannelHost;
 import java.util.Comparator;

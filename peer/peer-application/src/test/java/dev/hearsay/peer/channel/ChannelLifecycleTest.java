@@ -10,7 +10,7 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.LedgerWriteException;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.peer.testing.Chain;
 import dev.hearsay.peer.testing.ChannelFixture;
 import dev.hearsay.peer.testing.FakeGossip;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.peer.channel.ChannelLifecycle;
-import dev.hearsay.peer.follower.RefusedBlockException;
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.peer.testing.Chain;
 import dev.hearsay.peer.testing.ChannelFixture;
 import java.util.stream.Stream;

@@ -7,7 +7,7 @@ import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.peer.testing.Chain;
 import dev.hearsay.peer.testing.ChannelFixture;
 import java.util.List;

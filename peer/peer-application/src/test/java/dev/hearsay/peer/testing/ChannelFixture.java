@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.testing;
 
+import dev.hearsay.application.eventloop.ManualLoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.JoinBlock;
@@ -17,7 +18,7 @@ import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.peer.eventloop.ThreadLoop;
+import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.peer.history.BatchMemory;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.eventloop;
+package dev.hearsay.application.eventloop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.peer.testing.ManualLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.follower;
+package dev.hearsay.application.follower;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -21,7 +20,7 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +29,7 @@ import java.util.function.Consumer;
 
 /**
  * The gossip node, as the state machines of one channel see it. No method blocks. The stages fail
- * like those of {@link GossipService}, to which {@link ServiceGossip} connects a real channel.
+ * like those of {@code GossipService}, to which {@code ServiceGossip} connects a real channel.
  */
 @InternalApi
 public interface ChannelGossip {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.peer.configupdate;
+package dev.hearsay.domain.configupdate;
 
-import static dev.hearsay.domain.peer.configupdate.ListedBlocks.CHANNEL;
-import static dev.hearsay.domain.peer.configupdate.ListedBlocks.signedBy;
+import static dev.hearsay.domain.configupdate.ListedBlocks.CHANNEL;
+import static dev.hearsay.domain.configupdate.ListedBlocks.signedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -11,11 +11,11 @@ import dev.hearsay.domain.config.ConfigElements;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision.Accepted;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision.Ignored;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision.Refused;
-import dev.hearsay.domain.peer.configupdate.ListedBlocks.Text;
-import dev.hearsay.domain.peer.configupdate.ListedBlocks.Transaction;
+import dev.hearsay.domain.configupdate.ConfigDecision.Accepted;
+import dev.hearsay.domain.configupdate.ConfigDecision.Ignored;
+import dev.hearsay.domain.configupdate.ConfigDecision.Refused;
+import dev.hearsay.domain.configupdate.ListedBlocks.Text;
+import dev.hearsay.domain.configupdate.ListedBlocks.Transaction;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockFormat.SignedUpdate;

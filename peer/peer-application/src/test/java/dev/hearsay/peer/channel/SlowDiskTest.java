@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.follower;
+package dev.hearsay.peer.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

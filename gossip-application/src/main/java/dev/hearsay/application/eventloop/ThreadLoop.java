@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.eventloop;
+package dev.hearsay.application.eventloop;
 
 import dev.hearsay.application.loop.SecureRandomness;
 import dev.hearsay.application.loop.SystemTime;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.peer.configupdate;
+package dev.hearsay.domain.configupdate;
 
 import dev.hearsay.domain.config.ConfigElement;
 import dev.hearsay.domain.config.ConfigElements;

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.testing;
+package dev.hearsay.application.eventloop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.peer.eventloop.EventLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.follower;
+package dev.hearsay.application.follower;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
@@ -17,8 +17,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.peer.eventloop.EventLoop;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

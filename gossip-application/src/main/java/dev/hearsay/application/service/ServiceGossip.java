@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.follower;
+package dev.hearsay.application.service;
 
+import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.application.service.ChainNews;
-import dev.hearsay.application.service.CommitService;
-import dev.hearsay.application.service.Feed;
-import dev.hearsay.application.service.HeapLimits;
-import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -26,7 +23,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.peer.eventloop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.peer.configupdate;
+package dev.hearsay.domain.configupdate;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelRules;
@@ -7,9 +7,9 @@ import dev.hearsay.domain.config.ConfigElement;
 import dev.hearsay.domain.config.ConfigElements;
 import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision.Accepted;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision.Ignored;
-import dev.hearsay.domain.peer.configupdate.ConfigDecision.Refused;
+import dev.hearsay.domain.configupdate.ConfigDecision.Accepted;
+import dev.hearsay.domain.configupdate.ConfigDecision.Ignored;
+import dev.hearsay.domain.configupdate.ConfigDecision.Refused;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.ConfigTransaction;

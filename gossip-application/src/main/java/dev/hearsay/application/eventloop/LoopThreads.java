@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.eventloop;
+package dev.hearsay.application.eventloop;
 
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.follower;
+package dev.hearsay.application.follower;
 
 /**
  * Thrown when a {@link CommitTarget} rejects a block even though the orderers signed it. The

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.eventloop;
+package dev.hearsay.application.eventloop;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.log.RepeatFilter;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.follower;
+package dev.hearsay.application.follower;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.follower;
+package dev.hearsay.application.follower;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.domain.id.Bytes;
