@@ -29,7 +29,7 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.admin.HttpAddress;
 import dev.hearsay.peer.admin.HttpSecurity;
 import dev.hearsay.peer.channel.ChannelManager;
-import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.participation.ChannelParticipation;
 import dev.hearsay.peer.startup.NodeStartup;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.peer.commit.SharedJoinBlock;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
@@ -31,7 +32,7 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.NodeEndpoints;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitListener;
-import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.operate.AdministerChannels;
 import dev.hearsay.peer.operate.ChannelStatuses;
 import dev.hearsay.peer.operate.NodeFactory;
@@ -161,11 +162,12 @@ public final class NodeProcess implements NodeLauncher.Launched {
     List<Module> modules = adapters.forNode(settings.listen().port(), cryptoInUse);
     ChannelParticipation participation = participation(settings, options);
     // The blocks are kept in memory, because operators overwrite their files with newer blocks.
+    ConfigurationPool pool = new ConfigurationPool();
     channels =
         closer.register(
             new ChannelManager(
                 participation.atStartup(options.channels()).stream()
-                    .map(new ConfigurationPool()::load)
+                    .map(start -> SharedJoinBlock.load(start, pool))
                     .toList()));
     SuperviseChannels supervisor =
         new SuperviseChannels(

@@ -10,7 +10,7 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.channel.ChannelManager.ChannelInfo;
 import dev.hearsay.peer.commit.ChannelMemory;
-import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.participation.ChannelHost;
 import dev.hearsay.peer.startup.NodeStartup;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
-import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.commit.LoadedJoinBlock;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileNames;

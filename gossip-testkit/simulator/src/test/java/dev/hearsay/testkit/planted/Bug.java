@@ -195,7 +195,7 @@ enum Bug {
 
   /** The node is not told about a new configuration. */
   CONFIGURATION_NOT_APPLIED(
-      "peer.commit.ConfigurationTracker",
+      "application.judge.ConfigurationTracker",
       "apply",
       toAnswer(Bug::noChange),
       CommitInvariants.RIGHT_CONFIGURATION),
@@ -205,7 +205,7 @@ enum Bug {
    * one.
    */
   STORED_CONFIGURATION_IGNORED(
-      "peer.commit.StoredBlocks", "isNewer", toAnswer(false), CommitInvariants.RIGHT_CONFIGURATION),
+      "application.judge.ConfigurationTracker", "isNewer", toAnswer(false), CommitInvariants.RIGHT_CONFIGURATION),
 
   /** Updates need no signatures of administrators. */
   ADMINISTRATORS_NOT_CHECKED(
@@ -223,7 +223,7 @@ enum Bug {
 
   /** Blocks are never forced. */
   BLOCKS_NOT_FORCED(
-      "peer.commit.BlockJudge", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT),
+      "peer.commit.LedgerTarget", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT),
 
   /** A channel stays suspended after its disk has been freed. */
   NOT_RESUMED_AFTER_FULL_DISK(

@@ -24,7 +24,7 @@ import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.CommitPorts;
-import dev.hearsay.peer.commit.CommitWarning;
+import dev.hearsay.application.judge.CommitWarning;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.application.follower.CommitTarget;
 import dev.hearsay.application.service.ServiceGossip;

@@ -51,7 +51,7 @@ import dev.hearsay.ledger.BlockLogFile;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitPorts;
-import dev.hearsay.peer.commit.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.delivery.RequestSigner;

@@ -2,6 +2,7 @@
 
 package dev.hearsay.peer.channel;
 
+import dev.hearsay.peer.commit.SharedJoinBlock;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.base.Closer;
@@ -15,7 +16,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.peer.commit.ChannelMemory;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.CommitPorts;
-import dev.hearsay.peer.commit.CommitWarningLog;
+import dev.hearsay.application.judge.CommitWarningLog;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.application.eventloop.LoopThreads;
 import dev.hearsay.application.eventloop.ThreadLoop;
@@ -229,7 +230,7 @@ public final class ChannelManager implements AutoCloseable {
    */
   @InternalApi
   public JoinBlock load(JoinBlock start) {
-    return memory.pool().load(start);
+    return SharedJoinBlock.load(start, memory.pool());
   }
 
   /**

@@ -2,6 +2,7 @@
 
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;

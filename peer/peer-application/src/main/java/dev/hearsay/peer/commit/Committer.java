@@ -2,6 +2,9 @@
 
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.ConfigurationTracker;
+import dev.hearsay.application.judge.CommitWarning;
+import dev.hearsay.application.judge.ActiveConfiguration;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
@@ -37,8 +40,8 @@ import java.util.function.Consumer;
  *   <li>A join block that contradicts the stored blocks is refused.
  * </ul>
  *
- * <p>This class opens the ledger and resumes after its last block. {@link BlockJudge} then decides
- * which blocks enter the ledger, {@link GapRules} which blocks may be skipped, and {@link
+ * <p>This class opens the ledger and resumes after its last block. {@link LedgerTarget} then appends
+ * the accepted blocks, {@link GapRules} decides which blocks may be skipped, and {@link
  * ConfigurationProof} checks the stored configurations.
  *
  * <p>A process may replace its gossip node while the committer stays open, so successive nodes
@@ -158,8 +161,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     configurations.use(nodeCrypto);
     proof.check(position().lastConfig(), warnings);
     listeners.forEach(listener -> listener.startsAt(channel, height(), verified));
-    return new BlockJudge(
-        new BlockJudge.Channel(
+    return new LedgerTarget(
+        new LedgerTarget.Channel(
             join, storage, blocks, configurations, tip, gaps, writer, memory, warnings),
         node,
         nodeCrypto,

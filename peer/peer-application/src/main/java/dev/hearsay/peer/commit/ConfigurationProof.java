@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.ConfigurationTracker;
+import dev.hearsay.application.judge.CommitWarning;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
@@ -71,9 +73,7 @@ final class ConfigurationProof {
       configurations.rewind(joinNumber, joinBlock.block(), joinBlock.config());
     }
     configurations.revalidate(
-        configurationsBetween(configurations.activeNumber(), lastConfig),
-        endOfHistory(stored),
-        storage.ledger(),
+        lastConfig, endOfHistory(stored), storage.ledger(), storage.ledger().first(),
         warnings);
     if (isBelow(configurations.activeNumber(), stored)) {
       throw new SetupException(
@@ -94,25 +94,5 @@ final class ConfigurationProof {
    */
   private long endOfHistory(long inEffect) {
     return storage.endOfBackfilled(higher(joinNumber, inEffect) + 1);
-  }
-
-  /**
-   * Returns the numbers of the stored configuration blocks after {@code number}, up to and
-   * including {@code last}, in ascending order.
-   */
-  private List<Long> configurationsBetween(long number, long last) {
-    List<Long> later = new ArrayList<>();
-    long next = last;
-    while (isBelow(number, next)) {
-      later.addFirst(next);
-      long before = next - 1;
-      next =
-          storage
-              .ledger()
-              .read(before)
-              .map(block -> lower(before, blocks.summary(block).lastConfiguration()))
-              .orElse(number);
-    }
-    return later;
   }
 }

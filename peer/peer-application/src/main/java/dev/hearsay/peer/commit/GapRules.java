@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.SkippedConfigurations;
+import dev.hearsay.application.judge.ConfigurationTracker;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
@@ -84,9 +86,9 @@ final class GapRules {
 
   /** See {@link ChannelLedger#lacksConfigurationFor}. */
   boolean lacksConfigurationFor(Bytes block) {
-    long next = configurations.newest().config().sequence() + 1;
-    return isBelow(tip.position().lastConfig(), blocks.summary(block).lastConfiguration())
-        && !format.configSequence(block).equals(Optional.of(next));
+    long sequence = configurations.newest().config().sequence();
+    return new SkippedConfigurations(tip.position().lastConfig(), sequence)
+        .existBefore(blocks.summary(block).lastConfiguration(), format.configSequence(block));
   }
 
   /** See {@link ChannelLedger#configurationBefore}. */

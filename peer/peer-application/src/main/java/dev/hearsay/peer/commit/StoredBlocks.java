@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.ConfigurationTracker;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -36,7 +37,7 @@ public final class StoredBlocks {
             before
                 .configuration()
                 .flatMap(this::configuration)
-                .filter(old -> !isNewer(next, old))
+                .filter(old -> !ConfigurationTracker.isNewer(next, old))
                 .isEmpty())
         .isPresent();
   }
@@ -65,10 +66,5 @@ public final class StoredBlocks {
                   unusable.getMessage()),
           unusable);
     }
-  }
-
-  /** Returns whether the first configuration has a higher sequence number than the second. */
-  static boolean isNewer(ChannelConfig one, ChannelConfig other) {
-    return Long.compareUnsigned(one.sequence(), other.sequence()) > 0;
   }
 }

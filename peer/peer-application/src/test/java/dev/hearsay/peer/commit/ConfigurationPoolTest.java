@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.ConfigurationPool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.JoinBlock;
@@ -9,7 +10,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.peer.commit.ConfigurationPool.SharedBlock;
+import dev.hearsay.application.judge.ConfigurationPool.SharedBlock;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Random;
@@ -53,7 +54,7 @@ class ConfigurationPoolTest {
   void loadedJoinBlockSharesItsMspsAndReturnsTheOriginalBytes() {
     ChannelConfig known = pool.share(config("msp"));
 
-    JoinBlock loaded = pool.load(new LoadedJoinBlock(config("msp"), Bytes.utf8("<msp>"), "file"));
+    JoinBlock loaded = SharedJoinBlock.load(new LoadedJoinBlock(config("msp"), Bytes.utf8("<msp>"), "file"), pool);
 
     assertThat(firstMsp(loaded.config())).isSameAs(firstMsp(known));
     assertThat(loaded.block()).isEqualTo(Bytes.utf8("<msp>"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.commit;
+package dev.hearsay.application.judge;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
@@ -10,14 +10,14 @@ import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.peer.commit.ConfigurationPool.SharedBlock;
+import dev.hearsay.application.judge.ConfigurationPool.SharedBlock;
 import java.util.Optional;
 
 /**
  * The configuration that is in effect after the last block of a ledger. The next configuration is
  * validated against this one. Its MSPs are shared with the other channels.
  */
-final class ActiveConfiguration {
+public final class ActiveConfiguration {
   private final BlockFormat format;
   private final ConfigurationPool pool;
   private volatile ChannelConfig config;
@@ -26,7 +26,7 @@ final class ActiveConfiguration {
 
   private volatile OrderingService orderers;
 
-  ActiveConfiguration(
+  public ActiveConfiguration(
       BlockFormat format, ConfigurationPool pool, long number, Bytes block, ChannelConfig config) {
     this.format = format;
     this.pool = pool;
@@ -41,7 +41,7 @@ final class ActiveConfiguration {
     return new ActiveConfiguration(format, pool, otherNumber, containing, other);
   }
 
-  ChannelConfig config() {
+  public ChannelConfig config() {
     return config;
   }
 
@@ -51,7 +51,7 @@ final class ActiveConfiguration {
   }
 
   /** Returns the orderers listed in the configuration. Thread-safe. */
-  OrderingService orderers() {
+  public OrderingService orderers() {
     return orderers;
   }
 

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.judge.UpdateJudge;
+import dev.hearsay.application.judge.BlockJudge;
+import dev.hearsay.application.judge.ConfigurationTracker;
+import dev.hearsay.application.judge.CommitWarning;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
@@ -30,11 +34,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each block that one node supplies, and appends the accepted ones to the ledger. A block
- * must continue the chain, and its signatures must be valid under the configuration in effect. A
- * new configuration takes effect before its block is appended. Confined to the channel's loop.
+ * Appends the blocks that one node supplies to the ledger, once {@link BlockJudge} and {@link
+ * UpdateJudge} have accepted them. Confined to the channel's loop.
  */
-final class BlockJudge implements CommitTarget {
+final class LedgerTarget implements CommitTarget {
   private final ChannelId channel;
   private final JoinPoint join;
   private final ChannelStorage storage;
@@ -49,9 +52,8 @@ final class BlockJudge implements CommitTarget {
   private final ChannelGossip node;
   private final MessageCryptoService crypto;
   private final List<CommitListener> listeners;
-
-  /** Blocks below this number may have been verified before the last configuration update. */
-  private long staleBelow;
+  private final BlockJudge judge;
+  private final UpdateJudge updates;
 
   /** The number of the last discarded block, whose valid version peers may have, or 0. */
   private long discarded;
@@ -68,7 +70,7 @@ final class BlockJudge implements CommitTarget {
       ChannelMemory memory,
       Consumer<CommitWarning> warnings) {}
 
-  BlockJudge(
+  LedgerTarget(
       Channel open,
       ChannelGossip node,
       MessageCryptoService crypto,
@@ -87,6 +89,8 @@ final class BlockJudge implements CommitTarget {
     this.node = node;
     this.crypto = crypto;
     this.listeners = List.copyOf(listeners);
+    this.judge = new BlockJudge(node, crypto);
+    this.updates = new UpdateJudge(configurations, judge, node, warnings);
   }
 
   @Override
@@ -119,7 +123,11 @@ final class BlockJudge implements CommitTarget {
   @Override
   public Preparation prepare(long number, Bytes block) {
     BlockLink link = crypto.linkOf(block);
-    Optional<String> problem = problemWith(number, block, link);
+    // A ledger that skips to its join block trusts that block because of its hash.
+    Optional<String> problem =
+        number != height() && number == join.number()
+            ? Optional.empty()
+            : judge.problemWith(number, block, link, this);
     if (problem.isPresent()) {
       discarded = number;
       return new Discarded("block %s: %s".formatted(Long.toUnsignedString(number), problem.get()));
@@ -131,66 +139,25 @@ final class BlockJudge implements CommitTarget {
     }
     if (configurations.catchUp(number)) {
       tip.adoptActiveConfiguration();
-      requireReverification();
+      judge.requireReverification();
     }
     Optional<ConfigDecision> decision = configurations.validate(number, block);
     if (decision.isPresent() && decision.get().adopted().isEmpty()) {
       requirePreviousConfiguration(number, block);
     }
-    Optional<ChannelConfig> config = decision.flatMap(found -> accepted(number, found));
+    Optional<ChannelConfig> config = decision.flatMap(found -> updates.accepted(number, found));
     Runnable append = () -> commit(number, block, link, decision.isPresent(), config);
     return config.isEmpty() ? new Ready(append) : new Pending(apply(number, config.get()), append);
   }
 
-  private Optional<String> problemWith(long number, Bytes block, BlockLink link) {
-    if (number != height()) {
-      // After a gap, there is no previous hash to compare. The caller checks the join block's hash.
-      return number == join.number() ? Optional.empty() : staleSignatures(number, block);
-    }
-    return link.follows(number, lastHash())
-        ? staleSignatures(number, block)
-        : Optional.of("its previous hash does not match the ledger's last block");
-  }
-
-  private Optional<String> staleSignatures(long number, Bytes block) {
-    return isBelow(number, staleBelow)
-            && crypto.verifyBlock(channel, number, block)
-                instanceof BlockVerdict.Refused(var detail)
-        ? Optional.of(detail)
-        : Optional.empty();
-  }
-
-  private void requireReverification() {
-    staleBelow =
-        higher(staleBelow, node.view().channel(channel).map(ChannelView::provenHeight).orElse(0L));
-  }
-
   private CompletionStage<Void> apply(long number, ChannelConfig config) {
     Optional<String> problem =
-        StoredBlocks.isNewer(config, configurations.newest().config())
+        ConfigurationTracker.isNewer(config, configurations.newest().config())
             ? reserve(config)
             : Optional.empty();
-    if (problem.isPresent()) {
-      return leave(refusal(number, problem.get()));
-    }
-    requireReverification();
-    try {
-      return configurations
-          .apply(config, node)
-          .exceptionally(failure -> {
-            cancelReservation();
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause != null && cause.getCause() instanceof AdapterException adapter) {
-              throw adapter; // A stalled channel would keep serving under the old configuration.
-            }
-            throw cause instanceof IllegalArgumentException
-                ? refusal(number, cause.getMessage())
-                : new CompletionException(cause);
-          });
-    } catch (IllegalArgumentException unusable) {
-      cancelReservation();
-      throw refusal(number, unusable.getMessage());
-    }
+    return problem.isPresent()
+        ? leave(updates.refusal(number, problem.get()))
+        : updates.apply(number, config, this::cancelReservation);
   }
 
   /** Fails once the node has left, because it must not serve under the old configuration. */
@@ -216,19 +183,11 @@ final class BlockJudge implements CommitTarget {
       Optional<ChannelConfig> config) {
     BlockSummary summary = blocks.summary(block);
     BlockRange skipped = new BlockRange(height(), number);
-    boolean wasMember = configurations.isMember();
-    config.ifPresent(next -> {
-      configurations.committed(number, block, next);
-      requireReverification();
-    });
+    config.ifPresent(next -> updates.committed(number, block, next));
     if (storage.isStored() && number != ledger.height()) {
       storage.verified().restartAt(number);
     }
-    Optional<CommitWarning> missing = tip.append(summary, link.hash(), isConfigBlock);
-    if (wasMember && !configurations.isMember()) {
-      warnings.accept(new CommitWarning.Removed(number, crypto.self().org()));
-    }
-    missing.ifPresent(warnings);
+    tip.append(summary, link.hash(), isConfigBlock).ifPresent(warnings);
     writer.announce(
         number, () -> listeners.forEach(listener -> announce(listener, skipped, block)));
     boolean configures = configurations.activeNumber() == number;
@@ -263,32 +222,15 @@ final class BlockJudge implements CommitTarget {
     memory.revert(join.block().config(), configurations.newest().config());
   }
 
-  private Optional<ChannelConfig> accepted(long number, ConfigDecision decision) {
-    switch (decision) {
-      case ConfigDecision.Accepted _ -> {}
-      case ConfigDecision.Ignored(String reason) ->
-          warnings.accept(new CommitWarning.Ignored(number, reason));
-      case ConfigDecision.Refused(String reason) -> throw refusal(number, reason);
-    }
-    return decision.adopted();
-  }
-
   /**
    * Stops at an update that cannot be judged because a stored ledger has skipped the previous one.
    */
   private void requirePreviousConfiguration(long number, Bytes block) {
-
     if (gaps.lacksConfigurationFor(block) && tip.isNamedConfigMissing()) {
-      throw refusal(
+      throw updates.refusal(
           number,
           "the node has missed the configuration in block %1$s; download that block with 'peer channel fetch %1$s' and use it as the join block"
               .formatted(Long.toUnsignedString(tip.namedConfig())));
     }
-  }
-
-  private RefusedBlockException refusal(long number, @Nullable String reason) {
-    return new RefusedBlockException(
-        "block %s of channel '%s' has a configuration that was rejected: %s"
-            .formatted(Long.toUnsignedString(number), channel, reason));
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.commit;
+package dev.hearsay.application.judge;
 
+import dev.hearsay.domain.port.BlockReader;
+import java.util.ArrayList;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -28,7 +30,7 @@ import java.util.function.Consumer;
  *       service does not learn the configuration through the node.
  * </ul>
  */
-final class ConfigurationTracker {
+public final class ConfigurationTracker {
 
   private final BlockFormat format;
   private MessageCryptoService crypto;
@@ -44,7 +46,7 @@ final class ConfigurationTracker {
 
   private volatile boolean isMember;
 
-  ConfigurationTracker(
+  public ConfigurationTracker(
       BlockFormat format, MessageCryptoService crypto, ActiveConfiguration joined) {
     this.format = format;
     this.crypto = crypto;
@@ -60,7 +62,7 @@ final class ConfigurationTracker {
    *
    * @return whether the tracker switched
    */
-  boolean catchUp(long next) {
+  public boolean catchUp(long next) {
     if (!isBehind() || BlockNumbers.isBelow(next, newest.number())) {
       return false;
     }
@@ -70,7 +72,7 @@ final class ConfigurationTracker {
   }
 
   /** Validates the configuration in the next block, or returns empty if it has no new one. */
-  Optional<ConfigDecision> validate(long number, Bytes block) {
+  public Optional<ConfigDecision> validate(long number, Bytes block) {
     return active.validate(number, block, crypto);
   }
 
@@ -102,8 +104,8 @@ final class ConfigurationTracker {
   // ---- Reading configurations from the ledger
 
   /** Continues with the last configuration that took effect in a ledger of the given height. */
-  void resume(long number, Bytes block, ChannelConfig stored, long height) {
-    if (StoredBlocks.isNewer(stored, newest.config())) {
+  public void resume(long number, Bytes block, ChannelConfig stored, long height) {
+    if (isNewer(stored, newest.config())) {
       newest.replace(number, block, stored);
       isMember = isMember(stored);
     } else if (!BlockNumbers.isBelow(newest.number(), height)) {
@@ -112,7 +114,7 @@ final class ConfigurationTracker {
   }
 
   /** Goes back to the join block, so that {@link #revalidate} checks all later configurations. */
-  void rewind(long number, Bytes block, ChannelConfig joined) {
+  public void rewind(long number, Bytes block, ChannelConfig joined) {
     newest.replace(number, block, joined);
   }
 
@@ -121,18 +123,19 @@ final class ConfigurationTracker {
    * backfilled, or marked as invalid because its update was ignored or because the node had joined
    * with a later configuration.
    *
-   * @param later the numbers of those blocks, in ascending order
+   * @param last the number of the last such block
+   * @param first the lowest number that the ledger may have
    * @param endOfHistory the first block number to which the rules for new blocks apply. They are
    *     stricter than the rules for history
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
    */
-  void revalidate(
-      List<Long> later, long endOfHistory, Ledger ledger, Consumer<CommitWarning> warnings) {
-    for (long number : later) {
+  public void revalidate(
+      long last, long endOfHistory, BlockReader ledger, long first, Consumer<CommitWarning> warnings) {
+    for (long number : configurationsUpTo(last, ledger)) {
       if (adopt(number, endOfHistory, ledger).orElse(null) instanceof ConfigDecision.Refused) {
         // The hash chain does not cover the references between configuration blocks, so a peer may
         // have hidden one. Look at every block instead.
-        for (long next = BlockNumbers.higher(ledger.first(), active.number() + 1);
+        for (long next = BlockNumbers.higher(first, active.number() + 1);
             BlockNumbers.isBelow(next, number + 1);
             next++) {
           if (adopt(next, endOfHistory, ledger).orElse(null)
@@ -146,8 +149,25 @@ final class ConfigurationTracker {
     configureVerification();
   }
 
+  /** Returns the numbers of the configuration blocks after the active one, in ascending order. */
+  private List<Long> configurationsUpTo(long last, BlockReader ledger) {
+    List<Long> later = new ArrayList<>();
+    long next = last;
+    while (BlockNumbers.isBelow(active.number(), next)) {
+      later.addFirst(next);
+      long before = next - 1;
+      next =
+          ledger
+              .read(before)
+              .flatMap(format::summarize)
+              .map(block -> BlockNumbers.lower(before, block.lastConfiguration()))
+              .orElse(active.number());
+    }
+    return later;
+  }
+
   /** Validates a stored block's configuration, if it has one, and adopts it if it is valid. */
-  private Optional<ConfigDecision> adopt(long number, long endOfHistory, Ledger ledger) {
+  private Optional<ConfigDecision> adopt(long number, long endOfHistory, BlockReader ledger) {
     Optional<Bytes> stored =
         ledger.read(number).filter(block -> format.configTransaction(block).isPresent());
     return stored.flatMap(block -> {
@@ -165,7 +185,7 @@ final class ConfigurationTracker {
   // ---- The crypto service
 
   /** Replaces the crypto service. Call {@link #revalidate} afterward. */
-  void use(MessageCryptoService replacement) {
+  public void use(MessageCryptoService replacement) {
     crypto = replacement;
   }
 
@@ -181,7 +201,7 @@ final class ConfigurationTracker {
   }
 
   /** Makes the crypto service forget the configuration that this tracker gave it. */
-  void release() {
+  public void release() {
     LedgerCrypto.of(crypto).verifyPresent(newest.config().channel());
   }
 
@@ -192,21 +212,26 @@ final class ConfigurationTracker {
   }
 
   /** Returns the newest known configuration. */
-  ActiveConfiguration newest() {
+  public ActiveConfiguration newest() {
     return newest;
   }
 
   /** Returns the number of the block whose configuration is in effect after the last block. */
-  long activeNumber() {
+  public long activeNumber() {
     return active.number();
   }
 
   /** Returns whether the newest configuration lists the local organization. Thread-safe. */
-  boolean isMember() {
+  public boolean isMember() {
     return isMember;
   }
 
-  boolean isMember(ChannelConfig config) {
+  /** Returns whether the first configuration has a higher sequence number than the second. */
+  public static boolean isNewer(ChannelConfig one, ChannelConfig other) {
+    return Long.compareUnsigned(one.sequence(), other.sequence()) > 0;
+  }
+
+  public boolean isMember(ChannelConfig config) {
     OrgId org = crypto.self().org();
     return config.applicationOrgs().stream().anyMatch(member -> member.org().equals(org));
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.commit;
+package dev.hearsay.application.judge;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.OrgId;

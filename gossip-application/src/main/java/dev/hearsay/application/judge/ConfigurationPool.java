@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.commit;
+package dev.hearsay.application.judge;
 
-import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * It adopts the first copy that it sees, so passing a configuration from one pool to another adds
  * no copy. Thread-safe.
  */
-@InternalApi
 public final class ConfigurationPool {
 
   private final WeakInterner<Bytes, Bytes> msps = new WeakInterner<>(msp -> msp);
@@ -46,26 +44,8 @@ public final class ConfigurationPool {
         .toList();
   }
 
-  /**
-   * Reads a join block into memory, so that it stays readable whatever happens to its source.
-   *
-   * @throws dev.hearsay.application.base.SetupException if the block can no longer be read
-   */
-  public JoinBlock load(JoinBlock start) {
-    ChannelConfig config = share(start.config());
-    return new SharedJoinBlock(config, SharedBlock.of(start.block(), config), start.source());
-  }
-
-  private record SharedJoinBlock(ChannelConfig config, SharedBlock shared, String source)
-      implements JoinBlock {
-    @Override
-    public Bytes block() {
-      return shared.bytes();
-    }
-  }
-
   /** Returns the serialized MSP of each organization in a configuration. */
-  static Stream<Bytes> mspsOf(ChannelConfig config) {
+  public static Stream<Bytes> mspsOf(ChannelConfig config) {
     return Stream.concat(config.applicationOrgs().stream(), config.ordererOrgs().stream())
         .map(Organization::msp);
   }
@@ -76,13 +56,13 @@ public final class ConfigurationPool {
    *
    * @param pieces the MSPs and the bytes between them, in order
    */
-  record SharedBlock(List<Bytes> pieces) {
+  public record SharedBlock(List<Bytes> pieces) {
 
     /**
      * Splits a block of any format wherever it contains an MSP. The search never goes back over a
      * partial match, so no content can make it slow. An MSP that it misses only takes more memory.
      */
-    static SharedBlock of(Bytes block, ChannelConfig config) {
+    public static SharedBlock of(Bytes block, ChannelConfig config) {
       NavigableSet<Bytes> msps = new TreeSet<>();
       mspsOf(config).filter(msp -> !msp.isEmpty()).forEach(msps::add);
       boolean[] isFirstByte = new boolean[1 << Byte.SIZE];
@@ -125,7 +105,7 @@ public final class ConfigurationPool {
     }
 
     /** Returns a copy of the original block. */
-    Bytes bytes() {
+    public Bytes bytes() {
       return Bytes.concat(pieces);
     }
   }
