@@ -170,6 +170,11 @@ public final class BcMessageCryptoService implements StrictCryptoService {
   }
 
   @Override
+  public Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
+    return Optional.of(trust.managerOf(config).signers(signatures));
+  }
+
+  @Override
   public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
     return verdict(channel, claimedNumber, blocks -> blocks.verify(claimedNumber, block));
   }

@@ -242,6 +242,18 @@ class ConfigValidatorTest {
   }
 
   @Test
+  void updateThatRemovesItsSignerStaysValidOnceItIsInEffect() throws InvalidProtocolBufferException {
+    Bytes removal = block(after(GENESIS, members(ORG1), ADMIN1, ADMIN2));
+    ConfigVerdict before = validate(GENESIS, removal);
+
+    trust.accept(ConfigBlocks.read(removal).orElseThrow());
+
+    assertThat(before).isInstanceOf(Accepted.class);
+    assertThat(validator.validate(GENESIS, removal)).contains(before);
+    assertThat(((Accepted) before).config().block()).isEqualTo(removal);
+  }
+
+  @Test
   void organizationKeepsItsMspId() throws InvalidProtocolBufferException {
     ConfigValue other =
         root(genesis(ORG3))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -98,6 +100,11 @@ public final class ProtobufCodec implements MessageCodec {
 
   private static <T> Decoded<T> failed(DecodeFailure reason, String detail) {
     return new Decoded.Failed<>(reason, detail);
+  }
+
+  @Override
+  public Optional<BlockFormat> blockFormat() {
+    return Optional.of(new FabricBlockFormat());
   }
 
   @Override

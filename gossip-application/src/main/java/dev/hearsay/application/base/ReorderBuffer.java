@@ -123,6 +123,12 @@ public final class ReorderBuffer {
     item.done().run();
   }
 
+  /** Takes back the block that {@link #poll} returned last, and will return it again. */
+  public void putBack(Item item, long height) {
+    next = height;
+    put(item);
+  }
+
   /** Returns whether the next block will never arrive. */
   public boolean isNextGivenUp() {
     return firstExpected() != next;

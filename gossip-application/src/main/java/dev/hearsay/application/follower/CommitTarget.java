@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.follower;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.id.Bytes;
@@ -27,7 +28,7 @@ public interface CommitTarget extends BlockReader {
    *
    * @param afterGap the lowest block that is waiting for earlier ones, if there is one
    */
-  RequiredBlocks required(Optional<Bytes> afterGap);
+  RequiredBlocks required(Optional<Item> afterGap);
 
   /**
    * Starts to commit the next block, or a block that {@link #maySkipTo} has accepted.
@@ -39,6 +40,14 @@ public interface CommitTarget extends BlockReader {
   /** Makes the appended blocks durable. */
   void force();
 
+  /**
+   * Returns whether {@link #force} has succeeded. A ledger that retries its failures returns false
+   * instead of throwing, and calls {@link Follower#resume} later.
+   */
+  default boolean isDurable() {
+    return true;
+  }
+
   /** The result of {@link #prepare}. */
   sealed interface Preparation {}
 
@@ -47,6 +56,9 @@ public interface CommitTarget extends BlockReader {
 
   /** The block can be appended once the node has applied the configuration in the block. */
   record Pending(CompletionStage<Void> change, Runnable append) implements Preparation {}
+
+  /** The block cannot be judged yet. It waits until {@link Follower#resume} is called. */
+  record Postponed() implements Preparation {}
 
   /** The block does not belong to the chain, but another block with this number may. */
   record Discarded(String reason) implements Preparation {}

@@ -82,6 +82,7 @@ public final class Follower {
   private String problem = "";
   private boolean isRunningSteps;
   private boolean isWaitingForNode;
+  private boolean isPostponed;
   private boolean nodeLacksHeight;
   private boolean isArriving;
   private boolean hasSeenLargeBlock;
@@ -120,7 +121,7 @@ public final class Follower {
 
   /** Tells the node which missing blocks to wait for, unless it knows already. */
   public void requireBlocks() {
-    RequiredBlocks now = ledger.required(buffer.lowest().map(Item::block));
+    RequiredBlocks now = ledger.required(buffer.lowest());
     if (!now.equals(required)) {
       required = now;
       gossip.require(now);
@@ -227,6 +228,12 @@ public final class Follower {
   /** Makes the appended blocks durable, and then reports the height. */
   public void force() {
     then(this::makeDurable);
+  }
+
+  /** Tries again to commit a postponed block, and to make the appended blocks durable. */
+  public void resume() {
+    then(() -> isPostponed = false);
+    force();
   }
 
   /** Like {@link #force}, but lets the next blocks of a stream share the cost. */
@@ -357,7 +364,7 @@ public final class Follower {
         awaitNode(CompletableFuture.completedStage(null), () -> {});
         break;
       }
-      Optional<Item> next = buffer.poll(item -> ledger.maySkipTo(item.number(), item.block()));
+      Optional<Item> next = isPostponed ? Optional.empty() : buffer.poll(item -> ledger.maySkipTo(item.number(), item.block()));
       if (next.isPresent()) {
         commit(next.get());
       } else if (steps.isEmpty()) {
@@ -375,6 +382,10 @@ public final class Follower {
       case CommitTarget.Ready(Runnable append) -> append(item, append, begin);
       case CommitTarget.Pending(CompletionStage<Void> change, Runnable append) ->
           awaitNode(change, () -> append(item, append, begin));
+      case CommitTarget.Postponed() -> {
+        buffer.putBack(item, height());
+        isPostponed = true;
+      }
       case CommitTarget.Discarded(String reason) -> {
         buffer.discard(item, height());
         reportRejection(reason);
@@ -419,6 +430,9 @@ public final class Follower {
     if (hasGrown) {
       long begin = loop.now().elapsedNanos();
       ledger.force();
+      if (!ledger.isDurable()) {
+        return;
+      }
       forces.forced(begin, loop.now());
       whenDurable.forEach(Runnable::run);
       whenDurable.clear();
@@ -584,6 +598,11 @@ public final class Follower {
   /** Returns the blocks that are waiting for the next block, in order. */
   public List<Item> waitingBlocks() {
     return buffer.waiting();
+  }
+
+  /** See {@link ReorderBuffer#afterLostBlocks}. */
+  public Optional<Item> afterLostBlocks() {
+    return buffer.afterLostBlocks();
   }
 
   /** Returns whether the node has stopped looking for the next block. */

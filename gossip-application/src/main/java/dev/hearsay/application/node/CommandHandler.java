@@ -106,6 +106,8 @@ final class CommandHandler {
       }
       case Command.ShareBelow(var channel, long number) ->
           doneIf(channels.shareBelow(channel, number), ticket, channel);
+      case Command.WithdrawBlock(var channel, long number) ->
+          doneIf(channels.withdrawBlock(channel, number, now), ticket, channel);
       case Command.UpdateChaincodes(var channel, var chaincodes) -> {
         if (channels.updateChaincodes(channel, chaincodes, now)) {
           channels.whenSigned(channel, () -> outputs.done(ticket), now);
@@ -134,7 +136,7 @@ final class CommandHandler {
       case Command.UpdateMetadata(var metadata) -> discovery.updateMetadata(metadata, now);
       case Command.LimitStoredBlocks(long maxBytes) -> channels.limitStoredBlocks(maxBytes, now);
       case Command.RequireEveryBlock(var channel, var required) ->
-          channels.require(channel, required);
+          channels.require(channel, required, now);
     }
   }
 

@@ -240,6 +240,9 @@ public sealed interface Input {
     /** Leaves a channel. The channel can be joined again later. */
     record LeaveChannel(ChannelId channel) implements InChannel {}
 
+    /** Forgets a delivered block that a ledger has discarded, so that another copy is fetched. */
+    record WithdrawBlock(ChannelId channel, long number) implements InChannel {}
+
     /** Withholds the blocks from {@code number} on, which is unsigned, from other organizations. */
     record ShareBelow(ChannelId channel, long number) implements InChannel {}
 

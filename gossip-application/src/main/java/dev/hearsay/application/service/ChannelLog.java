@@ -11,10 +11,15 @@ import java.util.concurrent.TimeoutException;
  * serves the stored blocks to peers, and reports its height to them. If the crypto adapter supplies
  * hashes, each block continues the store's chain. Block numbers are unsigned. Thread-safe.
  *
- * <p>The log does not apply the configuration blocks of Fabric's format. Check each one, and pass
- * its configuration to {@link GossipService#joinChan}. Until then, blocks are verified with the
- * previous configuration, and other organizations get no block after the configuration block,
- * because the configuration may have removed them.
+ * <p>The log validates and applies each configuration update before it stores the next block, as a
+ * full node does, and stops at a refused update. After a restart, the latest accepted configuration
+ * in the store is in effect. Updates up to the join block are history.
+ *
+ * <p>The log cannot validate an update if it lacks the previous configuration block, or if the
+ * crypto adapter has no {@code LedgerCrypto}. The consumer then gets the update, and the log stores
+ * and shares no later block until you pass the configuration to {@link GossipService#joinChan}, or
+ * call {@link #ignoreUpdate}. After a restart, decide again, or pass the latest configuration to
+ * {@code follow}.
  */
 public interface ChannelLog extends AutoCloseable {
 
@@ -33,12 +38,22 @@ public interface ChannelLog extends AutoCloseable {
    *
    * @param number the log's {@link #height}, the number of a stored block, or the first block that
    *     a {@link GapPolicy} names
-   * @throws IllegalArgumentException if peers would reject the block, or its number
+   * @throws IllegalArgumentException if peers would reject the block, its number or the
+   *     configuration update in it, or if it is larger than this node's limit for gossip
    * @throws ForkedBlockException if the block does not continue the store's chain, or the store has
    *     another block with this number
-   * @throws IllegalStateException if an earlier block is missing, or the log is closed
+   * @throws IllegalStateException if an earlier block is missing, an update awaits a decision, or
+   *     the log has stopped or is closed
    */
   void publish(long number, Bytes block);
+
+  /**
+   * Continues without the configuration update in a block, which the log could not validate. Has no
+   * effect unless the log is waiting for a decision about that block.
+   *
+   * @throws IllegalStateException if the log is closed
+   */
+  void ignoreUpdate(long number);
 
   /**
    * Waits until enough peers report that they have stored as many blocks as this log has now. Only

@@ -1,77 +1,69 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.eventloop.LoopThreads;
+import dev.hearsay.application.judge.ConfigurationPool;
+import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.ChannelStore;
-import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
-/** The logs of a node, of which a channel can have only one. Thread-safe. */
+/** The channels that a node follows, each of them once. Thread-safe. */
 final class FollowedChannels {
   private final NodeApi node;
-  private final Duration timeout;
-  private final Supplier<Now> clock;
-  private final Map<ChannelId, RunningLog> logs = new ConcurrentHashMap<>();
+  private final Shared shared;
+  private final Map<ChannelId, FollowedChannel> channels = new ConcurrentHashMap<>();
   private volatile boolean isStopped;
 
   /**
-   * Creates the set for a node that follows no channel yet.
+   * What all followed channels use.
    *
-   * @param timeout how long a block may be missing before its log counts as waiting
+   * @param timeout how long a block or a call may take before its channel counts as waiting
+   * @param maxMessageBytes the size of the largest block message that the node accepts
    */
-  FollowedChannels(NodeApi node, Duration timeout, Supplier<Now> clock) {
+  record Shared(LoopThreads threads, ConfigurationPool pool, Duration timeout, int maxMessageBytes) {}
+
+  FollowedChannels(NodeApi node, BlockSettings settings) {
     this.node = node;
-    this.timeout = timeout;
-    this.clock = clock;
+    this.shared =
+        new Shared(
+            new LoopThreads(),
+            new ConfigurationPool(),
+            settings.lossTimeout(),
+            settings.checks().maxBlockBytes());
   }
 
-  ChannelLog follow(
-      ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {
-    ChannelId channel = config.channel();
-    ConfigurationGate gate = new ConfigurationGate(node, channel);
-    WatchedStore watched = new WatchedStore(store, new CallWatch(timeout, clock));
-    CallWatch consuming = new CallWatch(timeout, clock);
-    LogWriter writer = new LogWriter(node, channel, watched, gate, gaps);
-    RunningLog log =
-        new RunningLog(
-            node,
-            writer,
-            new LogReader(writer, consumer, gaps, consuming),
-            new LogObstacles(
-                node,
-                writer,
-                gate,
-                watched.writes(),
-                consuming,
-                new CallWatch(timeout, clock),
-                clock),
-            () -> logs.remove(channel));
+  ChannelLog follow(FollowedChannel.Request request) {
+    ChannelId name = request.config().channel();
+    FollowedChannel channel = new FollowedChannel(node, shared, request);
     // A node never delivers a block twice, so a log that came after the join could miss blocks.
-    if (node.isInOrJoining(channel) || logs.putIfAbsent(channel, log) != null) {
+    if (node.isInOrJoining(name) || channels.putIfAbsent(name, channel) != null) {
       throw new IllegalStateException(
           "the node has already joined channel '%s'; call follow instead of joinChan, and only once"
-              .formatted(channel));
+              .formatted(name));
     }
-    log.start(config);
+    channel.start();
     if (isStopped) {
-      log.stop();
+      channel.stop();
     }
-    return log;
+    return channel;
   }
 
-  /** Prevents all logs from calling their consumers again, because the node is closing. */
+  Optional<FollowedChannel> find(ChannelId name) {
+    return Optional.ofNullable(channels.get(name));
+  }
+
+  void remove(ChannelId name) {
+    channels.remove(name);
+  }
+
+  /** Prevents all channels from calling their consumers again, because the node is closing. */
   void stopAll() {
     isStopped = true;
-    logs.values().forEach(RunningLog::stop);
-  }
-
-  /** Tells a channel's log, if there is one, that a configuration has taken effect. */
-  void configured(ChannelId channel) {
-    Optional.ofNullable(logs.get(channel)).ifPresent(RunningLog::wake);
+    channels.values().forEach(FollowedChannel::stop);
+    shared.threads().release();
   }
 }

@@ -44,7 +44,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    * The consumer never gets a later block in place of a missing one. Returns once the node has
    * joined the channel.
    *
-   * @param config the channel's latest configuration that the application knows
+   * @param config the configuration to join with. If it has its {@linkplain ChannelConfig#block
+   *     block}, the node {@linkplain ChannelLog applies the later updates} itself
    * @param store an empty store, or the one from an earlier run; the application closes it after
    *     the node
    * @throws IllegalArgumentException if the configuration cannot be used, or the store lacks its

@@ -111,6 +111,11 @@ public final class GuardedCrypto extends ForwardingCryptoService {
   }
 
   @Override
+  public Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
+    return call("signersUnder", () -> super.signersUnder(config, signatures));
+  }
+
+  @Override
   public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
     return call("verifyBlock", () -> adapter.verifyBlock(channel, claimedNumber, block));
   }

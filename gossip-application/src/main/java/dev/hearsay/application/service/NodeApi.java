@@ -87,7 +87,7 @@ abstract class NodeApi implements CommitService {
   NodeApi(NodeSettings settings, NodePorts ports, Supplier<Now> clock) {
     this.ports = ports;
     this.ledgers = new Ledgers(clock, ports.metrics());
-    this.followed = new FollowedChannels(this, settings.channels().blocks().lossTimeout(), clock);
+    this.followed = new FollowedChannels(this, settings.channels().blocks());
     this.deliverCalls = new DeliverCallLog(clock);
     this.startsListed = settings.features().startsListed();
     this.sending = new DirectMessages(ports, commands, this::members);
@@ -235,10 +235,16 @@ abstract class NodeApi implements CommitService {
               + config.channel()
               + "' is not a valid channel name: use a to z, 0 to 9, dots, and hyphens");
     }
-    joining.merge(config.channel(), 1, Integer::sum);
+    ChannelId channel = config.channel();
+    // A consumer may pass on an update long after its channel has applied later ones.
+    if (followed.find(channel).filter(log -> log.hasPassed(config)).isPresent()) {
+      return CompletableFuture.completedStage(null);
+    }
+    long sequence = config.sequence();
+    joining.merge(channel, 1, Integer::sum);
     return commands
-        .request(new Command.JoinChannel(config), () -> joinEnded(config.channel()))
-        .thenAccept(reply -> followed.configured(config.channel()));
+        .request(new Command.JoinChannel(config.withBlock(Bytes.EMPTY)), () -> joinEnded(channel))
+        .thenAccept(_ -> followed.find(channel).ifPresent(log -> log.configured(sequence)));
   }
 
   private void joinEnded(ChannelId channel) {
@@ -419,7 +425,7 @@ abstract class NodeApi implements CommitService {
     Arguments.requirePresent("store", store);
     Arguments.requirePresent("consumer", consumer);
     Arguments.requirePresent("gaps", gaps);
-    return followed.follow(config, store, consumer, gaps);
+    return followed.follow(new FollowedChannel.Request(config, store, consumer, gaps));
   }
 
   /** Returns whether the node is in a channel, or has begun to join it. */

@@ -174,7 +174,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             stateInfoMemory,
             now);
     directory.put(channel);
-    channel.blocks().require(required.getOrDefault(name, RequiredBlocks.NONE));
+    channel.blocks().require(required.getOrDefault(name, RequiredBlocks.NONE), now);
     channel.join(hidden, now);
   }
 
@@ -280,10 +280,10 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /** Sets which missing blocks a channel waits for, now and whenever it is joined. */
-  public void require(ChannelId channel, RequiredBlocks needed) {
+  public void require(ChannelId channel, RequiredBlocks needed, Now now) {
     required.put(channel, needed);
     required.remove(channel, RequiredBlocks.NONE);
-    blocksOf(channel).ifPresent(blocks -> blocks.require(needed));
+    blocksOf(channel).ifPresent(blocks -> blocks.require(needed, now));
   }
 
   /** Makes a joined channel keep fetching the blocks that it skips, until it is left. */
@@ -313,6 +313,16 @@ public final class ChannelState implements ChannelAudience.Lookup {
    */
   public boolean shareBelow(ChannelId channel, long number) {
     blocksOf(channel).ifPresent(blocks -> blocks.shareBelow(number));
+    return isJoined(channel);
+  }
+
+  /**
+   * See {@link ChannelBlocks#withdraw}.
+   *
+   * @return false if this node has not joined the channel or has left it
+   */
+  public boolean withdrawBlock(ChannelId channel, long number, Now now) {
+    blocksOf(channel).ifPresent(blocks -> blocks.withdraw(number, now));
     return isJoined(channel);
   }
 

@@ -389,7 +389,8 @@ final class GossipChannel implements ChannelAudience {
   BlockSupply supplyOf(long number, boolean exists, Now now) {
     return new BlockSupply(
         blocks.arrivalOf(number, exists, now),
-        blocks.hadWrongPreviousHash(number),
+        blocks.latestRejectionOf(number).orElse(null),
+        blocks.isDenied(number, now),
         peers.ofOwnOrg().stream()
             .map(Reachable::pkiId)
             .filter(peer -> node.signals(peer, HeartbeatFlags.STANDS_BY))

@@ -15,18 +15,31 @@ import java.util.List;
  * @param applicationOrgs the organizations that share the ledger
  * @param ordererOrgs the organizations that order transactions into blocks
  * @param rules the policies that determine who may read the channel and who may sign its blocks
+ * @param block the block from which the configuration was read, or empty. A followed channel needs
+ *     it to validate the next update. It does not count for equality
  */
 public record ChannelConfig(
     ChannelId channel,
     long sequence,
     List<Organization> applicationOrgs,
     List<Organization> ordererOrgs,
-    ChannelRules rules) {
+    ChannelRules rules,
+    Bytes block) {
 
   /** Makes unmodifiable copies of the lists. */
   public ChannelConfig {
     applicationOrgs = List.copyOf(applicationOrgs);
     ordererOrgs = List.copyOf(ordererOrgs);
+  }
+
+  /** Creates a configuration without a block. */
+  public ChannelConfig(
+      ChannelId channel,
+      long sequence,
+      List<Organization> applicationOrgs,
+      List<Organization> ordererOrgs,
+      ChannelRules rules) {
+    this(channel, sequence, applicationOrgs, ordererOrgs, rules, Bytes.EMPTY);
   }
 
   /**
@@ -44,6 +57,25 @@ public record ChannelConfig(
         applicationOrgs,
         ordererOrgs,
         ChannelRules.ofMembers(applicationOrgs, ordererOrgs));
+  }
+
+  /** Returns an equal configuration with another block, which may be empty. */
+  public ChannelConfig withBlock(Bytes other) {
+    return new ChannelConfig(channel, sequence, applicationOrgs, ordererOrgs, rules, other);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ChannelConfig config && content().equals(config.content());
+  }
+
+  @Override
+  public int hashCode() {
+    return content().hashCode();
+  }
+
+  private List<Object> content() {
+    return List.of(channel, sequence, applicationOrgs, ordererOrgs, rules);
   }
 
   /**

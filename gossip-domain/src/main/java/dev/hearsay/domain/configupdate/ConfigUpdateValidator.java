@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.configupdate;
 
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import java.util.function.BiFunction;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.config.ConfigElement;
@@ -32,15 +34,21 @@ public final class ConfigUpdateValidator {
   private static final String CONSORTIUMS = ConfigElements.ROOT + "/Consortiums";
 
   private final BlockFormat format;
-  private final LedgerCrypto crypto;
+  private final BiFunction<ChannelConfig, List<SignedData>, Optional<Signers>> signersUnder;
 
   /**
    * Creates a validator that reads blocks with {@code format} and verifies signatures with {@code
    * crypto}.
    */
   public ConfigUpdateValidator(BlockFormat format, LedgerCrypto crypto) {
+    this(format, (config, signatures) -> crypto.signers(config.channel(), signatures));
+  }
+
+  /** Creates a validator that finds the signers under the current configuration with a function. */
+  public ConfigUpdateValidator(
+      BlockFormat format, BiFunction<ChannelConfig, List<SignedData>, Optional<Signers>> signersUnder) {
     this.format = format;
-    this.crypto = crypto;
+    this.signersUnder = signersUnder;
   }
 
   /**
@@ -57,7 +65,7 @@ public final class ConfigUpdateValidator {
 
   private ConfigDecision validate(Bytes current, Bytes next, ConfigTransaction to) {
     ChannelConfig before = read(current);
-    Optional<Signers> orderer = crypto.signers(before.channel(), to.signature().stream().toList());
+    Optional<Signers> orderer = signersUnder.apply(before, to.signature().stream().toList());
     if (orderer.isEmpty()) {
       return new Refused("the crypto adapter cannot identify its signers");
     }
@@ -113,7 +121,7 @@ public final class ConfigUpdateValidator {
     if (!update.channel().equals(before.channel())) {
       throw new InvalidConfigException("last_update belongs to another channel");
     }
-    Signers signers = crypto.signers(before.channel(), update.signatures()).orElseThrow();
+    Signers signers = signersUnder.apply(before, update.signatures()).orElseThrow();
     return new ConfigReplay(from.elements(), before.rules().policies(), signers).apply(update);
   }
 

@@ -53,6 +53,6 @@ record AssembledBlocks(BlockContext context, ChannelBlocks.Entrance entrance, Bl
   }
 
   private void report(Rejection reason, PkiId source, long number) {
-    context.reports().rejected(reason, source, context.gate().detailOf(reason, source, number));
+    context.reports().rejected(reason, source, context.gate().notAdmitted(reason, source, number));
   }
 }

@@ -71,6 +71,14 @@ public interface BlockFormat {
   }
 
   /**
+   * Returns a block without the verdicts that a peer has recorded for its transactions, which no
+   * signature covers. Returns other bytes unchanged. The default suits a format without such flags.
+   */
+  default Bytes withoutValidityFlags(Bytes block) {
+    return block;
+  }
+
+  /**
    * The metadata of a block.
    *
    * @param channel the channel of the block's first transaction

@@ -142,6 +142,11 @@ public abstract class ForwardingCryptoService implements StrictCryptoService {
   }
 
   @Override
+  public Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
+    return LedgerCrypto.of(delegate).signersUnder(config, signatures);
+  }
+
+  @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
     return LedgerCrypto.of(delegate).verifierOf(config);
   }

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The checks that only a node with a ledger needs: for configuration updates, old blocks, orderers
- * and private data. The gossip service never calls this port, but a full node does not start
- * without it. A node gets the port from {@link MessageCryptoService#ledgerCrypto}, so both must use
+ * and private data. A full node does not start without this port, and a followed channel then leaves
+ * its updates to the application. A node gets the port from {@link MessageCryptoService#ledgerCrypto}, so both must use
  * the same channel configurations. Implementations must be thread-safe.
  *
  * <p>Not promised: constant-time execution.
@@ -53,6 +53,15 @@ public interface LedgerCrypto {
    *     case the channel stops at its next configuration update
    */
   Optional<Signers> signers(ChannelId channel, List<SignedData> signatures);
+
+  /**
+   * Works like {@link #signers}, but under a configuration that need not be in effect. An
+   * application needs this to validate an update that the node has already applied. The default uses
+   * the configuration in effect.
+   */
+  default Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
+    return signers(config.channel(), signatures);
+  }
 
   /**
    * Verifies a header-only block, that is, a block without its data. Orderers send such blocks on

@@ -2,6 +2,7 @@
 
 package dev.hearsay.ledger;
 
+import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.domain.InternalApi;
@@ -256,7 +257,7 @@ public final class ChannelFile implements JoinBlock {
 
   private static ChannelConfig readConfig(Path file, HashedBlock header, Bytes block) {
     try {
-      return ConfigBlocks.read(block)
+      return new FabricBlockFormat().configuration(block)
           .orElseThrow(() ->
               new SetupException(
                   "%s: block %s contains no configuration; %s"

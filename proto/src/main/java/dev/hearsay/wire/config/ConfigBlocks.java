@@ -132,7 +132,7 @@ public final class ConfigBlocks {
    *     or requires an unsupported feature; the message is a single line
    */
   public static Optional<ChannelConfig> read(Bytes block) {
-    return find(block).map(ConfigBlocks::read);
+    return find(block).map(ConfigBlocks::read).map(config -> config.withBlock(block));
   }
 
   /**

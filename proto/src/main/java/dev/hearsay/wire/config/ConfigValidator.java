@@ -14,8 +14,8 @@ import java.util.Optional;
  * the block are not enough, so administrators must also have signed the update that produced the
  * configuration.
  *
- * <p>The block must already have been verified, and the crypto service must have the channel's
- * current configuration. Thread-safe.
+ * <p>The block must already have been verified. The verdict does not change once the node has applied
+ * the update, provided that the adapter implements {@link LedgerCrypto#signersUnder}. Thread-safe.
  */
 public final class ConfigValidator {
   private final ConfigUpdateValidator rules;
@@ -26,7 +26,7 @@ public final class ConfigValidator {
    * @throws IllegalArgumentException if the service has no {@link LedgerCrypto}
    */
   public ConfigValidator(MessageCryptoService crypto) {
-    this.rules = new ConfigUpdateValidator(new FabricBlockFormat(), LedgerCrypto.of(crypto));
+    this.rules = new ConfigUpdateValidator(new FabricBlockFormat(), LedgerCrypto.of(crypto)::signersUnder);
   }
 
   /**
@@ -38,7 +38,7 @@ public final class ConfigValidator {
    * @throws IllegalArgumentException if {@code current} contains no usable configuration
    */
   public Optional<ConfigVerdict> validate(Bytes current, Bytes next) {
-    return rules.validate(current, next).map(ConfigValidator::verdict);
+    return rules.validate(current, next).map(decision -> verdict(decision, next));
   }
 
   /**
@@ -50,9 +50,9 @@ public final class ConfigValidator {
     return validate(current, later);
   }
 
-  private static ConfigVerdict verdict(ConfigDecision decision) {
+  private static ConfigVerdict verdict(ConfigDecision decision, Bytes block) {
     return switch (decision) {
-      case ConfigDecision.Accepted(var config) -> new ConfigVerdict.Accepted(config);
+      case ConfigDecision.Accepted(var config) -> new ConfigVerdict.Accepted(config.withBlock(block));
       case ConfigDecision.Ignored(var reason) -> new ConfigVerdict.Ignored(reason);
       case ConfigDecision.Refused(var reason) -> new ConfigVerdict.Refused(reason);
     };

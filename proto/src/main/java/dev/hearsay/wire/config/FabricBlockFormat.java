@@ -34,7 +34,16 @@ public final class FabricBlockFormat implements BlockFormat {
 
   @Override
   public Optional<ChannelConfig> configuration(Bytes block) {
-    return ConfigBlocks.read(block);
+    return ConfigBlocks.read(block).map(config -> config.withBlock(Bytes.EMPTY));
+  }
+
+  @Override
+  public Bytes withoutValidityFlags(Bytes block) {
+    try {
+      return SerializedBlocks.withoutValidityFlags(block);
+    } catch (IllegalArgumentException notABlock) {
+      return block;
+    }
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockReports;
-import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
@@ -46,8 +45,6 @@ final class AcceptedBlocks {
   /** The number after the highest block that this node has published. */
   private long publishedHeight;
 
-  private boolean hasLedger;
-
   AcceptedBlocks(BlockContext context, BiConsumer<BlockEvent, Now> listener) {
     this.delivered = context.delivered();
     this.received = context.gate().received();
@@ -57,11 +54,6 @@ final class AcceptedBlocks {
     this.lifetime = context.settings().store().ttl();
     this.reports = context.reports();
     this.listener = listener;
-  }
-
-  void require(RequiredBlocks required) {
-    delivered.requireFrom(required.from());
-    hasLedger = required.hasLedger();
   }
 
   /** Returns why a block does not belong to the chain, if it does not. */
@@ -107,7 +99,7 @@ final class AcceptedBlocks {
     delivered.ledgerHolds(height);
     received.ledgerHolds(height);
     chain.ledgerEndsWith(height, lastHash);
-    if (hasLedger) {
+    if (delivered.required().hasLedger()) {
       store.ledgerHolds(height);
     }
   }
@@ -134,6 +126,7 @@ final class AcceptedBlocks {
    */
   void expire(Now now) {
     store.expire(now);
+    boolean hasLedger = delivered.required().hasLedger();
     if (hasLedger && delivered.hasGap() && now.hasPassed(lifetime, highestNanos)) {
       long first = higher(delivered.firstAboveLastGap(), publishedHeight);
       if (isBelow(first, delivered.proven())
@@ -149,7 +142,7 @@ final class AcceptedBlocks {
    * consecutive blocks after it, so that the correct blocks can be accepted. The block must be
    * above the lowest gap.
    */
-  private void withdrawFrom(long number, String reason, Now now) {
+  void withdrawFrom(long number, String reason, Now now) {
     BlockRange fork = new BlockRange(number, delivered.firstMissingFrom(number));
     delivered.remove(fork);
     received.remove(fork);

@@ -122,12 +122,6 @@ public final class ChannelBlocks {
   private long seenHeight;
 
   /**
-   * The number of the last block that was next in order but had a wrong previous hash, or 0. A
-   * block above a gap does not count, because its predecessor may be the one that is wrong.
-   */
-  private long wrongPreviousHashAt;
-
-  /**
    * Creates an instance with no known blocks.
    *
    * @param peers the peers from which blocks may be fetched
@@ -200,7 +194,7 @@ public final class ChannelBlocks {
   }
 
   private void rejectPush(SignedMessage block, long number, Rejection reason, PkiId from, Now now) {
-    reports.rejected(reason, from, gate.detailOf(reason, from, number));
+    reports.rejected(reason, from, gate.notAdmitted(reason, from, number));
     // The rejected copy has not been verified, so it must be identical to the stored block.
     if (extension.pushRejected(block, number)
         && store.get(number).filter(block.envelope()::equals).isPresent()) {
@@ -276,7 +270,6 @@ public final class ChannelBlocks {
     }
     Optional<String> problem = accepted.problemWith(number, block.link());
     if (problem.isPresent()) {
-      wrongPreviousHashAt = number == delivered.height() ? number : wrongPreviousHashAt;
       failed(copy, Rejection.WRONG_PREVIOUS_HASH, problem.get(), now);
       return;
     }
@@ -383,9 +376,21 @@ public final class ChannelBlocks {
     accepted.ledgerHeight(height, lastHash, now);
   }
 
+  /** Forgets a block that the ledger has discarded, and the blocks that extend it. */
+  public void withdraw(long number, Now now) {
+    if (delivered.isPast(number) && !delivered.isOld(number)) {
+      accepted.withdrawFrom(number, "are not valid at their place in the ledger", now);
+      fetcher.resume(now);
+    }
+  }
+
   /** Sets which missing blocks the channel waits for indefinitely, instead of skipping them. */
-  public void require(RequiredBlocks required) {
-    accepted.require(required);
+  public void require(RequiredBlocks required, Now now) {
+    delivered.require(required);
+    // The application allows one gap at a time, and each would otherwise wait for a sweep.
+    if (isBelow(delivered.height(), required.unwantedBelow())) {
+      fetcher.skipLostBlocks(now);
+    }
   }
 
   /** Keeps fetching the blocks that were or will be skipped, until the ledger has them. */
@@ -539,9 +544,14 @@ public final class ChannelBlocks {
     return fetcher.arrivalOf(number, expectsPush, now);
   }
 
-  /** Returns whether a copy of the lowest missing block was rejected for its previous hash. */
-  public boolean hadWrongPreviousHash(long number) {
-    return number != 0 && number == wrongPreviousHashAt;
+  /** See {@link BlockGate#latestRejectionOf}. */
+  public Optional<Rejection> latestRejectionOf(long number) {
+    return gate.latestRejectionOf(number);
+  }
+
+  /** See {@link BlockFetcher#isDenied}. */
+  public boolean isDenied(long number, Now now) {
+    return fetcher.isDenied(number, now);
   }
 
   /** Returns the peers that need no push of a block, because the extension sends it to them. */

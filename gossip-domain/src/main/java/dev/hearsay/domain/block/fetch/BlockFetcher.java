@@ -83,6 +83,7 @@ public final class BlockFetcher {
   private final BlockGate gate;
   private final Receiver receiver;
   private final MissingBlocks missing;
+  private final TransferPeers ranges;
   private final LostBlockDetector lost;
   private final LargePushDetector largePushes;
   private final BlockRequests requests;
@@ -108,7 +109,7 @@ public final class BlockFetcher {
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
     this.largePushes = new LargePushDetector(context, requests);
     this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
-    TransferPeers ranges = new TransferPeers(peers, gate, source, services.randomness());
+    this.ranges = new TransferPeers(peers, gate, source, services.randomness());
     this.lost = new LostBlockDetector(context, ranges);
     this.stateTransfer = new StateTransfer(context, ranges, missing, requests, source, this::admit);
     BlockContext withoutSkips = context.withoutSkips();
@@ -185,6 +186,7 @@ public final class BlockFetcher {
    * node was overloaded or the crypto adapter failed, the block simply remains missing.
    */
   public void rejected(Copy copy, Rejection reason, Now now) {
+    gate.rejected(reason, copy.from(), copy.number());
     if (reason == Rejection.CRYPTO_ADAPTER_FAILED) {
       gate.unverified().add(copy.from(), now);
     } else if (reason != Rejection.OVERLOADED) {
@@ -332,7 +334,8 @@ public final class BlockFetcher {
     }
   }
 
-  private void skipLostBlocks(Now now) {
+  /** Skips the blocks in the lowest gap that are lost, if they may be skipped. */
+  public void skipLostBlocks(Now now) {
     lost.observe(now);
     long bound = lost.lostBelow(now);
     if (bound != delivered.height()
@@ -350,6 +353,11 @@ public final class BlockFetcher {
     return !delivered.isPast(number) && source.isLeftToFetcher(number, now)
         ? Arrival.ARRIVING
         : missing.arrivalOf(number, expectsPush, now);
+  }
+
+  /** See {@link TransferPeers#isDenied}. */
+  public boolean isDenied(long number, Now now) {
+    return ranges.isDenied(number, now);
   }
 
   // ---- for an extension that requests or receives blocks itself
@@ -436,7 +444,7 @@ public final class BlockFetcher {
      * request stays open until that verification completes.
      */
     private void notAdmitted(long number, Rejection reason, PkiId from, Now now) {
-      reports.rejected(reason, from, gate.detailOf(reason, from, number));
+      reports.rejected(reason, from, gate.notAdmitted(reason, from, number));
       if (reason != Rejection.KNOWN_BLOCK || delivered.isPast(number)) {
         pull.dropped(BlockName.of(number), now);
       }

@@ -161,6 +161,7 @@ final class BlockPull implements PullMediator {
       return false;
     }
     return receiver.wants(number.getAsLong(), now)
+        && gate.firstUseful(number.getAsLong(), owner.peer().pkiId()) == number.getAsLong()
         && !rejectIfOversized(owner.peer().pkiId(), number.getAsLong())
         && !requests.hasFailed(owner.peer().pkiId(), number.getAsLong(), now)
         && ++offered <= lookAhead.offers();
@@ -288,7 +289,7 @@ final class BlockPull implements PullMediator {
       String detail =
           firstNumberIn(List.of(envelope))
               .filter(number -> oversized.rejects(peer, number, envelope.weight()))
-              .map(number -> oversized.explain(peer, number))
+              .map(number -> gate.notAdmitted(Rejection.OVERSIZED_MESSAGE, peer, number))
               .orElse(envelope.weight() + " bytes");
       rejections.add(Rejection.OVERSIZED_MESSAGE, from, detail);
       return Optional.empty();

@@ -31,9 +31,13 @@ import org.jspecify.annotations.Nullable;
  * Blocks are <i>unavailable</i> if every live peer in the local organization, and every other peer
  * that claims to have them, has responded with a list of its blocks or a range that omits them. A
  * peer that cannot read its store also omits blocks from a range, so such a denial counts only once
- * the peer has repeated it seconds later. Missing blocks are skipped in three cases:
+ * the peer has repeated it seconds later. Old blocks that this node cannot verify and does not want
+ * {@linkplain BlockGate#firstUseful count as denied}. Missing blocks are skipped in four cases:
  *
  * <ul>
+ *   <li>They are unavailable, and the application wants none of them. If it wants one, the lower
+ *       blocks are not skipped either, because the wanted block may show that they contain a
+ *       configuration.
  *   <li>They are unavailable, and the subscribers have {@linkplain BlockGate#isFullAtGap no room}
  *       for later blocks. Waiting would lose those later blocks too, which would cause the next
  *       gap.
@@ -211,7 +215,7 @@ final class LostBlockDetector {
       return gapStart;
     }
     long lowestAvailable = lower(returned, lowestOffer());
-    return gate.isFullAtGap()
+    return gate.isFullAtGap() || !isBelow(delivered.required().unwantedBelow(), lowestAvailable)
         ? higher(gapStart, lowestAvailable)
         : lostBeforeJoining(lowestAvailable, now);
   }
@@ -240,6 +244,8 @@ final class LostBlockDetector {
   }
 
   private long lowestOffer() {
-    return lowestOffers.values().stream().min(BlockNumbers.ORDER).orElse(HIGHEST);
+    return lowestOffers.entrySet().stream()
+        .map(offer -> gate.firstUseful(offer.getValue(), offer.getKey()))
+        .reduce(HIGHEST, BlockNumbers::lower);
   }
 }

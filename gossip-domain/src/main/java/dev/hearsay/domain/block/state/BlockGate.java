@@ -2,22 +2,30 @@
 package dev.hearsay.domain.block.state;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.message.Rejection.WRONG_PREVIOUS_HASH;
 
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Rejects blocks before verification if they are already known, if they are too large, if
  * subscribers cannot keep up, or if verification is at capacity. Components that fetch blocks
- * consult the gate before sending a request.
+ * consult the gate before sending a request. The gate also remembers why the blocks that the
+ * channel waits for were rejected.
  */
 public final class BlockGate {
+
+  private static final int MAX_REMEMBERED = 1_024;
 
   private final ChannelId channel;
   private final OversizedBlocks oversized;
@@ -27,6 +35,8 @@ public final class BlockGate {
   private final BlockStore store;
   private final LookAhead lookAhead;
   private final UnverifiedSenders unverified;
+  private final Map<Long, Rejection> rejections = BoundedCollections.map(MAX_REMEMBERED);
+  private final Set<PkiId> withUnverifiableHistory = BoundedCollections.set(MAX_REMEMBERED);
   private BlockAdmission admission = BlockAdmission.ALL;
   private boolean acceptsSkipped;
 
@@ -100,8 +110,45 @@ public final class BlockGate {
     return reason == Rejection.CRYPTO_ADAPTER_FAILED || reason == Rejection.OVERLOADED;
   }
 
-  /** Returns the detail with which to report a peer's copy that was not admitted. */
-  public String detailOf(Rejection reason, PkiId from, long number) {
+  /** Records that a peer's copy of a block was rejected, before or after its verification. */
+  public void rejected(Rejection reason, PkiId from, long number) {
+    if ((reason == Rejection.BAD_BLOCK || reason == Rejection.EARLY_BLOCK)
+        && isBelow(number, delivered.required().endOfUnwantedHistory())) {
+      withUnverifiableHistory.add(from);
+    }
+    // Above a gap, a wrong previous hash may be the fault of the predecessor.
+    boolean isAwaited =
+        number == delivered.required().unwantedBelow() || number == delivered.firstRequired();
+    if (reason != Rejection.KNOWN_BLOCK
+        && (number == delivered.height() || (isAwaited && reason != WRONG_PREVIOUS_HASH))) {
+      rejections.merge(number, reason, (old, latest) -> old == WRONG_PREVIOUS_HASH ? old : latest);
+    }
+  }
+
+  /**
+   * Returns why the latest copy of a block was rejected, not counting duplicates. A wrong previous
+   * hash is never replaced, because no other reason proves a fork. Reasons are recorded only for
+   * the lowest missing block, the first required block and the first wanted block.
+   */
+  public Optional<Rejection> latestRejectionOf(long number) {
+    return Optional.ofNullable(rejections.get(number));
+  }
+
+  /**
+   * Returns the lowest block from {@code start} on that is worth requesting from a peer. Once a
+   * peer's copy of a block in the {@linkplain RequiredBlocks#endOfUnwantedHistory unwanted history}
+   * has failed verification, the peer counts as lacking all of that history. A search for the
+   * blocks that can be verified would have no bound, because removed and remaining orderers may
+   * have signed in any order.
+   */
+  public long firstUseful(long start, PkiId peer) {
+    long end = delivered.required().endOfUnwantedHistory();
+    return isBelow(start, end) && withUnverifiableHistory.contains(peer) ? end : start;
+  }
+
+  /** Records a peer's copy that was not admitted, and returns the detail for its report. */
+  public String notAdmitted(Rejection reason, PkiId from, long number) {
+    rejected(reason, from, number);
     return switch (reason) {
       case OVERSIZED_MESSAGE -> oversized.explain(from, number);
       case SUBSCRIBER_FULL ->

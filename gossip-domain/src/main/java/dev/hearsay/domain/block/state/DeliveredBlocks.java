@@ -7,6 +7,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.id.BlockNumbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,25 +51,29 @@ public final class DeliveredBlocks {
   private long proven;
   private long ledgerHeight;
   private long sharedBelow = HIGHEST;
-  private long requiredFrom = HIGHEST;
+  private RequiredBlocks required = RequiredBlocks.NONE;
 
   public DeliveredBlocks(int maxRuns) {
     this.maxRuns = maxRuns;
   }
 
-  /** Sets the lowest number that must not be skipped. Initially, any block may be skipped. */
-  public void requireFrom(long number) {
-    requiredFrom = number;
+  /** Sets which blocks must not be skipped. Initially, any block may be skipped. */
+  public void require(RequiredBlocks blocks) {
+    required = blocks;
+  }
+
+  public RequiredBlocks required() {
+    return required;
   }
 
   /** Returns whether all missing blocks below a number may be skipped. */
   public boolean maySkipTo(long number) {
-    return !isBelow(requiredFrom, number);
+    return !isBelow(required.from(), number);
   }
 
   /** Returns the lowest missing number that must not be skipped, or the highest possible number. */
   public long firstRequired() {
-    return firstMissingFrom(requiredFrom);
+    return firstMissingFrom(required.from());
   }
 
   /** Returns whether there is no room for another gap, and no room can be made by skipping. */
@@ -187,8 +192,9 @@ public final class DeliveredBlocks {
     return skipped;
   }
 
-  /** Marks a range of blocks above the lowest gap as no longer delivered. */
+  /** Marks blocks as no longer delivered. The range must end at a gap, above the floor. */
   public void remove(BlockRange range) {
+    height = lower(height, range.from());
     long last = range.to() - 1;
     Map.Entry<Long, Long> run = runs.floorEntry(last);
     while (run != null && !isBelow(run.getValue(), range.from())) {

@@ -353,7 +353,7 @@ public final class StateTransfer {
   }
 
   private void notAdmitted(long number, Rejection reason, PkiId peer) {
-    reports.rejected(reason, peer, gate.detailOf(reason, peer, number));
+    reports.rejected(reason, peer, gate.notAdmitted(reason, peer, number));
     recordIfUnverified(number, reason, peer);
   }
 

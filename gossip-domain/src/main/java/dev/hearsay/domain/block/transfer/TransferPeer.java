@@ -185,8 +185,13 @@ public final class TransferPeer {
     if (rounds.count() == 0 || (repeatedBelow == 0 && untilRound(now).isZero())) {
       rounds.start(now);
     }
-    present = isBelow(first, present) ? present : HIGHEST;
-    unverified = isBelow(first, unverified) ? unverified : HIGHEST;
+    forgetUpTo(first);
+  }
+
+  /** Forgets that the peer has returned the given block or a lower one. */
+  void forgetUpTo(long number) {
+    present = isBelow(number, present) ? present : HIGHEST;
+    unverified = isBelow(number, unverified) ? unverified : HIGHEST;
   }
 
   /** Records that the peer did not respond in time. */

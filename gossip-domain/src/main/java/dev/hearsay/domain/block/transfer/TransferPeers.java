@@ -8,8 +8,6 @@ import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.missing.LocalSource;
 import dev.hearsay.domain.block.state.BlockGate;
-import dev.hearsay.domain.block.state.OversizedBlocks;
-import dev.hearsay.domain.block.state.UnverifiedSenders;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
@@ -40,15 +38,15 @@ import java.util.stream.Stream;
  * all start after that block. A binary search with single-block requests then finds the first block
  * that is available. The search assumes that every read succeeds and that no store has holes. Once
  * the search has nothing left to ask, the node therefore {@linkplain TransferPeer#toRepeat repeats}
- * requests that the peers have denied.
+ * requests that the peers have denied. No peer is asked for a block below {@link
+ * BlockGate#firstUseful}, and the search tries that block first.
  */
 public final class TransferPeers {
 
   private static final int MAX_SLOW = 1_000;
 
   private final BlockPeers peers;
-  private final OversizedBlocks oversized;
-  private final UnverifiedSenders unverified;
+  private final BlockGate gate;
   private final LocalSource source;
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
@@ -69,8 +67,7 @@ public final class TransferPeers {
   public TransferPeers(
       BlockPeers peers, BlockGate gate, LocalSource source, Randomness randomness) {
     this.peers = peers;
-    this.oversized = gate.oversized();
-    this.unverified = gate.unverified();
+    this.gate = gate;
     this.source = source;
     this.randomness = randomness;
   }
@@ -98,7 +95,7 @@ public final class TransferPeers {
     }
     return anyOf(suitable, peer -> inFlight.sentTo(peer.pkiId()).isEmpty())
         .map(peer -> {
-          long longest = unverified.contains(peer.pkiId()) ? 0 : of(peer).span();
+          long longest = gate.unverified().contains(peer.pkiId()) ? 0 : of(peer).span();
           long span = lower(longest, lower(limit, missing.to() - missing.from()) - 1);
           return new Target(peer, new RemoteStateRequest(missing.from(), missing.from() + span));
         });
@@ -151,7 +148,9 @@ public final class TransferPeers {
         .map(peer -> {
           long begin = of(peer).absentBelow(now);
           long middle = begin + Long.divideUnsigned(endOf(peer, end) - begin, 2);
-          return new Target(peer, new RemoteStateRequest(middle, middle));
+          long useful = gate.firstUseful(begin, peer.pkiId());
+          long number = useful == begin ? middle : useful;
+          return new Target(peer, new RemoteStateRequest(number, number));
         });
   }
 
@@ -159,12 +158,12 @@ public final class TransferPeers {
   private Optional<Target> repeat(BlockRange gap, long required, RangeRequests inFlight, Now now) {
     Predicate<Reachable> isDue =
         peer ->
-            isBelow(gap.from(), of(peer).absentBelow(now))
+            isBelow(gate.firstUseful(gap.from(), peer.pkiId()), of(peer).absentBelow(now))
                 && of(peer).untilRound(now).isZero()
                 && inFlight.sentTo(peer.pkiId()).isEmpty();
     return anyOf(best(gap, isDue, now), peer -> true)
         .map(peer -> {
-          long number = of(peer).toRepeat(gap.from(), required);
+          long number = of(peer).toRepeat(gate.firstUseful(gap.from(), peer.pkiId()), required);
           return new Target(peer, new RemoteStateRequest(number, number));
         });
   }
@@ -182,12 +181,12 @@ public final class TransferPeers {
 
   /** Returns whether peers claim to have the block, but all of their copies are too large. */
   boolean haveOnlyOversized(long number) {
-    if (oversized.isEmpty()) {
+    if (gate.oversized().isEmpty()) {
       return false;
     }
     List<Reachable> owners = above(number);
     return !owners.isEmpty()
-        && owners.stream().allMatch(peer -> oversized.contains(peer.pkiId(), number));
+        && owners.stream().allMatch(peer -> gate.oversized().contains(peer.pkiId(), number));
   }
 
   /** Returns the peers that claim to have the block, with peers in the local organization first. */
@@ -210,9 +209,9 @@ public final class TransferPeers {
     List<Reachable> ranked =
         above(gap.from()).stream()
             .filter(peer -> isCandidate.test(peer) && of(peer).pauseLeft(now).isZero())
-            .filter(peer -> !oversized.contains(peer.pkiId(), gap.from()))
+            .filter(peer -> !gate.oversized().contains(peer.pkiId(), gap.from()))
             .filter(peer -> own.contains(peer.pkiId()) || !source.isLeftToFetcher(gap.from(), now))
-            .filter(peer -> unverified.mayAsk(peer.pkiId(), now))
+            .filter(peer -> gate.unverified().mayAsk(peer.pkiId(), now))
             .sorted(rank)
             .toList();
     return ranked.stream().filter(peer -> rank.compare(peer, ranked.getFirst()) == 0).toList();
@@ -230,14 +229,15 @@ public final class TransferPeers {
     long lowest = gap.to();
     for (Reachable peer : above(gap.from())) {
       long number = numberOf.applyAsLong(of(peer));
-      lowest = isBelow(number, gap.from()) ? lowest : lower(lowest, number);
+      long start = gate.firstUseful(gap.from(), peer.pkiId());
+      lowest = isBelow(number, start) ? lowest : lower(lowest, number);
     }
     return lowest;
   }
 
   /** Returns whether a peer claims a block below {@code end} that it is not known to lack. */
   private boolean mayHaveBelow(long end, Reachable peer, Now now) {
-    return isBelow(of(peer).absentBelow(now), endOf(peer, end));
+    return isBelow(gate.firstUseful(of(peer).absentBelow(now), peer.pkiId()), endOf(peer, end));
   }
 
   /**
@@ -246,7 +246,13 @@ public final class TransferPeers {
    */
   public boolean allLackBelow(long end, BlockRange gap, Now now) {
     return above(gap.from()).stream()
-        .allMatch(peer -> of(peer).hasConfirmedLackOf(endOf(peer, end) - 1, now));
+        .allMatch(peer -> lacks(peer.pkiId(), endOf(peer, end) - 1, now));
+  }
+
+  /** Returns whether peers claim the block, and each has confirmed that it lacks the block. */
+  public boolean isDenied(long number, Now now) {
+    return !above(number).isEmpty()
+        && above(number).stream().allMatch(peer -> of(peer).hasConfirmedLackOf(number, now));
   }
 
   /** Returns the peer's claimed ledger height, capped at {@code end}. */
@@ -254,9 +260,10 @@ public final class TransferPeers {
     return lower(end, peers.heightClaimedBy(peer.pkiId()));
   }
 
-  /** Returns whether the peer has confirmed that it does not have the block. */
+  /** Returns whether the peer has confirmed that it lacks the block, or its copy is useless. */
   public boolean lacks(PkiId peer, long number, Now now) {
-    return known.containsKey(peer) && stored(peer).hasConfirmedLackOf(number, now);
+    return gate.firstUseful(number, peer) != number
+        || (known.containsKey(peer) && stored(peer).hasConfirmedLackOf(number, now));
   }
 
   /** Returns whether any peer has confirmed that it does not have the block. */
@@ -291,6 +298,7 @@ public final class TransferPeers {
   /** Records that a peer returned at least the first block of a range. */
   void answered(PkiId peer, RemoteStateRequest range) {
     lastSpan = stored(peer).span();
+    forgetUseless(peer);
     stored(peer).answered(range);
   }
 
@@ -315,8 +323,19 @@ public final class TransferPeers {
    * closed. Further rejected blocks in the same response do not extend the pause.
    */
   void rejected(PkiId peer, Now now) {
+    forgetUseless(peer);
     if (stored(peer).pauseLeft(now).isZero()) {
       stored(peer).pause(now);
+    }
+  }
+
+  /**
+   * Forgets the blocks that a peer has returned, up to its first useful block. Otherwise, a useless
+   * block would hide that block from the search, or a rejected copy of it would end the search.
+   */
+  private void forgetUseless(PkiId peer) {
+    if (gate.firstUseful(0, peer) != 0) {
+      stored(peer).forgetUpTo(gate.firstUseful(0, peer));
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.testing.FakeCrypto;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -51,7 +52,7 @@ final class LostBlockDetectorTest {
 
   @Test
   void channelThatRequiresEveryBlockWaitsAndEventuallyForgetsAFarBlock() {
-    a.blocks.require(RequiredBlocks.ALL);
+    a.blocks.require(RequiredBlocks.ALL, fixture.time.now());
     a.knows(b, c).started();
     a.push(1_000_000);
 
@@ -63,6 +64,25 @@ final class LostBlockDetectorTest {
     assertThat(a.givenUp).isEmpty();
     assertThat(a.delivered).containsExactly(1_000_000L, 0L);
     assertThat(a.blocks.status().provenHeight()).isEqualTo(1);
+  }
+
+  @Test
+  void unwantedHistoryIsSkippedEvenIfItsFirstCopyMetABusyNode() {
+    LongStream.range(1, 500).forEach(number -> b.ledger.put(number, Bytes.utf8("unverifiable")));
+    b.ledger.put(500L, FakeCrypto.block(BlockFixture.CHANNEL, 500));
+    a.commit(1);
+    a.blocks.require(new RequiredBlocks(500, true, 500, 499), fixture.time.now());
+    a.knows(b).started().statedHeights.put(b, 501L);
+    a.overloaded = true;
+    a.blocks.heightClaimed(501);
+    fixture.advanceMillis(500);
+    assertThat(a.rejections()).contains(Rejection.OVERLOADED);
+
+    a.overloaded = false;
+    a.pushFrom("b", fixture.forged(1));
+    fixture.advance(A_FEW_ROUNDS);
+
+    assertThat(a.givenUp).containsExactly("1 to 499");
   }
 
   @Test

@@ -4,6 +4,7 @@ package dev.hearsay.domain.block.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.RequiredBlocks;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ class DeliveredBlocksTest {
   @Test
   void tooManyGapsMakeItFullIfSkippingIsNotAllowed() {
     DeliveredBlocks gapless = new DeliveredBlocks(2);
-    gapless.requireFrom(0);
+    gapless.require(RequiredBlocks.ALL);
 
     gapless.add(2);
     assertThat(gapless.isFull()).isFalse();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
@@ -51,6 +52,11 @@ public class ForwardingCodec implements MessageCodec {
   @Override
   public Bytes encodeEnvelope(Envelope envelope) {
     return codec.encodeEnvelope(envelope);
+  }
+
+  @Override
+  public Optional<BlockFormat> blockFormat() {
+    return codec.blockFormat();
   }
 
   @Override

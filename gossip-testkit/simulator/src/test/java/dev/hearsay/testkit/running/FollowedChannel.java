@@ -183,7 +183,7 @@ final class FollowedChannel implements AutoCloseable {
     }
 
     @Override
-    public RequiredBlocks required(Optional<Bytes> afterGap) {
+    public RequiredBlocks required(Optional<Item> afterGap) {
       return RequiredBlocks.NONE;
     }
 

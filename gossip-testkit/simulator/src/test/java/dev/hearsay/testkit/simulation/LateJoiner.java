@@ -142,6 +142,12 @@ final class LateJoiner implements SimulationListener {
     }
   }
 
+  /** Makes the application continue after skipped blocks. */
+  void continueAt(long number) {
+    height = number;
+    commit();
+  }
+
   private void commit() {
     while (waiting.containsKey(height)) {
       int bytes = Objects.requireNonNull(waiting.remove(height++));

@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.simulation;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -125,7 +126,7 @@ final class OrderedMember implements CommitTarget, SimulationListener {
   }
 
   @Override
-  public RequiredBlocks required(Optional<Bytes> afterGap) {
+  public RequiredBlocks required(Optional<Item> afterGap) {
     return RequiredBlocks.ALL;
   }
 

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.howto;
 
+import java.util.concurrent.CompletableFuture;
+import dev.hearsay.wire.common.Block;
+import dev.hearsay.wire.SerializedBlocks;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.ByteString;
+import dev.hearsay.application.service.Await;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -90,7 +97,7 @@ class ChannelLogConfigurationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void otherOrganizationGetsNoBlockAfterAConfigurationUntilItIsInEffect(boolean isRestarted)
+  void noPeerGetsABlockAfterAnUnvalidatedUpdateUntilItIsInEffect(boolean isRestarted)
       throws Exception {
     ChannelStore store = new InMemoryChannelStore();
     for (int number = 1; isRestarted && number <= 3; number++) {
@@ -104,22 +111,53 @@ class ChannelLogConfigurationTest {
         new ChannelConfig(
             CHANNEL, config.sequence() + 1, config.applicationOrgs(), config.ordererOrgs());
     guest.joinChan(next);
-    ChannelLog colleague =
-        start("b", "Org1MSP", 1).follow(config, new InMemoryChannelStore(), (n, block) -> {});
-    for (int number = 1; number <= 3; number++) {
-      log.publish(number, chain.get(number - 1));
+    if (isRestarted) {
+      assertWaits(other, "block 1");
+    } else {
+      log.publish(1, chain.get(0));
+      log.publish(2, chain.get(1));
+      assertThatIllegalStateException().isThrownBy(() -> log.publish(3, chain.get(2)));
+      await().atMost(TIMEOUT).until(() -> received.contains(2L));
     }
-
-    await().atMost(TIMEOUT).until(() -> colleague.height() == 4);
-    assertWaits(other, "block 3");
     assertWaits(log, "block 2 is not in effect");
-    assertThat(received).containsExactly(1L, 2L);
+    assertThat(received).doesNotContain(3L);
 
-    a.joinChan(next);
+    Await.result(a.joinChan(next), TIMEOUT);
+    log.publish(3, chain.get(2));
 
     // A peer that has denied the block would not be asked again for a minute.
     await().atMost(Duration.ofSeconds(40)).until(() -> received.contains(3L));
     assertThat(log.waiting()).isEmpty();
+  }
+
+  @Test
+  void ignoredUpdateHoldsUpNoLaterBlock() {
+    ChannelLog log = read(start("a", "Org1MSP", 0), GapPolicy.waitForEveryBlock());
+    log.publish(1, chain.get(0));
+    log.publish(2, chain.get(1));
+    log.ignoreUpdate(1);
+    assertThatIllegalStateException().isThrownBy(() -> log.publish(3, chain.get(2)));
+
+    log.ignoreUpdate(2);
+    log.publish(3, chain.get(2));
+
+    await().atMost(TIMEOUT).until(() -> received.equals(List.of(1L, 2L, 3L)));
+  }
+
+  @Test
+  void consumerGetsNoValidityFlagsAndTheStoreKeepsThem() throws InvalidProtocolBufferException {
+    Block.Builder validated = SerializedBlocks.parse(chain.getFirst()).toBuilder();
+    validated.getMetadataBuilder().setMetadata(/* index= */ 2, ByteString.copyFrom(new byte[1]));
+    Bytes withFlags = Bytes.wrap(validated.build().toByteArray());
+    ChannelStore store = new InMemoryChannelStore();
+    CompletableFuture<Bytes> consumed = new CompletableFuture<>();
+
+    start("a", "Org1MSP", 0)
+        .follow(config, store, (_, block) -> consumed.complete(block))
+        .publish(1, withFlags);
+
+    assertThat(consumed).succeedsWithin(TIMEOUT).isEqualTo(chain.getFirst());
+    assertThat(store.read(1)).contains(withFlags);
   }
 
   @Test

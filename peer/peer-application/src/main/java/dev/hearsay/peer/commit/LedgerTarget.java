@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.judge.UpdateJudge;
 import dev.hearsay.application.judge.BlockJudge;
 import dev.hearsay.application.judge.ConfigurationTracker;
@@ -115,8 +116,8 @@ final class LedgerTarget implements CommitTarget {
   }
 
   @Override
-  public RequiredBlocks required(Optional<Bytes> afterGap) {
-    return gaps.required(afterGap);
+  public RequiredBlocks required(Optional<Item> afterGap) {
+    return gaps.required(afterGap.map(Item::block));
   }
 
   /** {@inheritDoc} The node must already have verified the block's signatures. */

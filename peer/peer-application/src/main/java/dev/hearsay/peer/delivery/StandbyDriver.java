@@ -146,7 +146,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
           BlockSupply supply =
               reply instanceof Reply.Supply(var known)
                   ? known
-                  : new BlockSupply(Arrival.MISSING, /* hasWrongPreviousHash= */ false, List.of());
+                  : new BlockSupply(Arrival.MISSING, null, /* isDenied= */ false, List.of());
           standbys = supply.standbys();
           action.accept(supply.arrival());
         },

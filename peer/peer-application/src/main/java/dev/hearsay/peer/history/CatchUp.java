@@ -339,7 +339,7 @@ public final class CatchUp implements FetchTarget {
 
   private void inspected(long number, Reply reply) {
     if (reply instanceof Reply.Supply(var supply)) {
-      if (supply.hasWrongPreviousHash()) {
+      if (supply.reason() == Rejection.WRONG_PREVIOUS_HASH) {
         wrongPreviousHashAt = number;
       }
       if (supply.arrival() == Arrival.ARRIVING) {

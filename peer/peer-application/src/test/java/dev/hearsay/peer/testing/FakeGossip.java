@@ -280,7 +280,8 @@ public final class FakeGossip implements ChannelGossip {
             ? new Reply.Supply(
                 new BlockSupply(
                     responding.isEmpty() ? Arrival.MISSING : Arrival.ARRIVING,
-                    /* hasWrongPreviousHash= */ false,
+                    /* reason= */ null,
+                    /* isDenied= */ false,
                     List.of()))
             : new Reply.Done());
   }

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import dev.hearsay.domain.channel.BlockSupply;
+import dev.hearsay.domain.block.missing.Arrival;
+import dev.hearsay.application.node.Reply;
+import dev.hearsay.application.node.Input.Command;
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.log.RepeatFilter;
+import dev.hearsay.application.service.RetriedStep.Failure;
+import dev.hearsay.application.store.StoreConfigurations;
+import dev.hearsay.application.store.StoreConfigurations.Undecided;
+import dev.hearsay.application.store.StoreTarget;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says why a followed channel is held up, and writes the reason to the node's log. Confined to the
+ * channel's loop, except for {@link #current}.
+ */
+final class ChannelObstacles {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private final ChannelGossip node;
+  private final BooleanSupplier isJoined;
+  private final ConsumerFeed feed;
+  private final StoreTarget store;
+  private final Follower follower;
+  private final EventLoop loop;
+  private final StoreConfigurations configurations;
+  private final List<RetriedStep> steps;
+  private final Duration timeout;
+  private final CallWatch nextBlock;
+  private final RepeatFilter<Object> warnings = new RepeatFilter<>(Duration.ofMinutes(1), 10);
+  private volatile @Nullable String stop;
+  private volatile @Nullable String missingBlock;
+
+  /** The height at the last {@link #check}. */
+  private volatile long height;
+
+  /**
+   * Creates an instance that knows of no obstacle.
+   *
+   * @param steps the steps that may fail, of which the most important comes first
+   * @param timeout how long a call or a block may take before it counts as an obstacle
+   */
+  ChannelObstacles(
+      ChannelGossip node,
+      BooleanSupplier isJoined,
+      ConsumerFeed feed,
+      StoreConfigurations configurations,
+      List<RetriedStep> steps,
+      Duration timeout) {
+    this.node = node;
+    this.isJoined = isJoined;
+    this.feed = feed;
+    this.store = feed.store();
+    this.follower = feed.follower();
+    this.loop = feed.loop();
+    this.configurations = configurations;
+    this.steps = steps;
+    this.timeout = timeout;
+    this.nextBlock = new CallWatch(timeout, loop::now);
+  }
+
+  /** Returns the most important obstacle. Thread-safe. */
+  Optional<String> current() {
+    if (loop.blockedFor().compareTo(timeout) >= 0) {
+      return Optional.of("the store has not returned, or the crypto adapter hangs");
+    }
+    return steps.stream()
+        .flatMap(step -> step.failure().stream())
+        .map(Failure::reason)
+        .findFirst()
+        .or(this::hungConsumer)
+        .or(() -> Optional.ofNullable(stop))
+        .or(this::departure)
+        .or(() -> configurations.undecided().map(ChannelObstacles::describe))
+        .or(() -> Optional.ofNullable(missingBlock).filter(_ -> height == store.durableHeight()));
+  }
+
+  private Optional<String> hungConsumer() {
+    return Optional.of("the consumer has not returned").filter(_ -> feed.watch().isOverdue());
+  }
+
+  private Optional<String> departure() {
+    if (isJoined.getAsBoolean()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        configurations.isMember()
+            ? "the node has left the channel"
+            : "an update has removed %s from the channel; once another one admits it, follow the channel with that configuration block"
+                .formatted(node.view().org()));
+  }
+
+  static String describe(Undecided update) {
+    return "the configuration in block %1$s is not in effect, and the node cannot validate it; pass it to joinChan, or call ignoreUpdate(%1$s)"
+        .formatted(Long.toUnsignedString(update.block()));
+  }
+
+  /** Records why the channel stores no further block. */
+  void stopped(Throwable failure) {
+    stop = "the channel has stopped: " + failure.getMessage();
+  }
+
+  /** Looks for a missing block, and logs the obstacles. */
+  void check() {
+    if (height != store.height() || !lacksNextBlock()) {
+      height = store.height();
+      nextBlock.end();
+      missingBlock = null;
+    } else if (nextBlock.isOverdue()) {
+      inspectNextBlock();
+    } else {
+      nextBlock.begin();
+    }
+    steps.forEach(step -> step.failure().ifPresent(it -> warn(step, it.reason(), it.cause())));
+    hungConsumer().ifPresent(reason -> warn(feed.watch(), reason, null));
+    // An application normally decides within moments after its consumer has had the update.
+    configurations
+        .undecided()
+        .filter(update -> isBelow(update.block(), store.position()))
+        .ifPresent(update -> warn(configurations, describe(update), null));
+    Optional.ofNullable(missingBlock).ifPresent(reason -> warn(nextBlock, reason, null));
+  }
+
+  /** A gap that the policy skips is no obstacle while the consumer has yet to reach it. */
+  private boolean lacksNextBlock() {
+    boolean awaitsConsumer =
+        isBelow(store.position(), store.height()) && isBelow(store.height(), store.firstRequired());
+    return stop == null
+        && configurations.undecided().isEmpty()
+        && !awaitsConsumer
+        && (follower.hasGap()
+            || isBelow(store.height(), higher(node.advertisedHeight(), store.position())));
+  }
+
+  private void inspectNextBlock() {
+    long number = height;
+    loop.when(
+        node.request(new Command.InspectSupply(node.channel(), number, /* exists= */ true)),
+        reply -> {
+          if (number == store.height() && reply instanceof Reply.Supply(var supply)) {
+            missingBlock = supply.arrival() == Arrival.ARRIVING ? null : describe(supply);
+          }
+        },
+        _ -> {});
+  }
+
+  private String describe(BlockSupply supply) {
+    String block = Long.toUnsignedString(height);
+    return switch (supply.rejection().orElse(null)) {
+      case OVERSIZED_MESSAGE ->
+          "block %s is larger than this node accepts; increase its heap".formatted(block);
+      case WRONG_PREVIOUS_HASH ->
+          "no peer has supplied a block %s that continues the store, so the chain has forked; check for a second writer"
+              .formatted(block);
+      case BAD_BLOCK, EARLY_BLOCK ->
+          isBelow(configurations.joinNumber(), height)
+              ? "the configuration in effect cannot verify block %s; check its signer, or follow the channel with the join block that precedes it"
+                  .formatted(block)
+              : "the join block's configuration cannot verify block %s; follow the channel with an earlier join block, or pass GapPolicy.startAt(%s)"
+                  .formatted(block, Long.toUnsignedString(configurations.joinNumber() + 1));
+      case CRYPTO_ADAPTER_FAILED, OVERLOADED ->
+          "block %s has not been verified, because the crypto adapter fails or is overloaded"
+              .formatted(block);
+      case null, default -> describeAbsence(supply.isDenied());
+    };
+  }
+
+  private String describeAbsence(boolean isDenied) {
+    Optional<Item> afterGap = follower.waitingBlocks().stream().findFirst();
+    boolean maySkip = isBelow(height, store.firstRequired());
+    Optional<Long> configuration =
+        afterGap.flatMap(item -> store.missingConfiguration(item.block())).filter(_ -> maySkip);
+    if (configuration.isPresent()) {
+      return "no peer has supplied %s, which cannot be skipped; start a peer that has it, or follow the channel with that configuration block"
+          .formatted(
+              configuration.get() == 0
+                  ? "a configuration among the missing blocks"
+                  : "the configuration in block " + Long.toUnsignedString(configuration.get()));
+    }
+    String needed = Long.toUnsignedString(higher(height, store.position()));
+    if (afterGap.isEmpty() && !isBelow(height, node.advertisedHeight())) {
+      return "the consumer needs block %s, but the store and all known peers end before block %s; start a peer that has it, or check the store's position and GapPolicy.startAt"
+          .formatted(needed, Long.toUnsignedString(height));
+    }
+    if (!isDenied && isBelow(height, node.advertisedHeight())) {
+      return "the peers that report block %s have not sent it; check their logs and the network, and whether the channel has revoked this node"
+          .formatted(needed);
+    }
+    return "no peer has block %s; start a peer that has it%s"
+        .formatted(needed, maySkip ? "" : ", or pass a GapPolicy that skips it");
+  }
+
+  private void warn(Object cause, String reason, @Nullable Throwable failure) {
+    if (warnings.tryPass(cause, loop.now().elapsedNanos()).isPresent()) {
+      LOG.warn("channel '{}' is waiting: {}", node.channel(), reason, failure);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.store.StoreTarget;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockFormat;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Passes a followed channel's stored blocks to its consumer. One thread at a time uses it. */
+record ConsumerFeed(
+    StoreTarget store,
+    Follower follower,
+    EventLoop loop,
+    Optional<BlockFormat> format,
+    BlockConsumer consumer,
+    GapPolicy gaps,
+    CallWatch watch) {
+
+  /** Returns whether {@link #passNext} has something to pass on. Confined to the loop. */
+  boolean hasNext() {
+    return isBelow(store.position(), store.durableHeight()) || afterSkippableGap().isPresent();
+  }
+
+  private Optional<Long> afterSkippableGap() {
+    return follower.afterLostBlocks().filter(store::mayConsumerSkipTo).map(Item::number);
+  }
+
+  /**
+   * Passes on the next block or gap, and returns false if there is none yet.
+   *
+   * @throws Exception if the consumer or the store has failed; the next call tries again
+   */
+  boolean passNext() throws Exception {
+    long number = store.position();
+    boolean isStored = isBelow(number, store.durableHeight());
+    watch.begin();
+    long next;
+    try {
+      next = isStored ? passStored(number) : skipTo(number, endOfGap(number));
+    } finally {
+      watch.end();
+      Thread.interrupted(); // An interrupt that the application has left is not for the next call.
+    }
+    if (next != number) {
+      loop.call(() -> advanceTo(next));
+    }
+    return next != number;
+  }
+
+  private long passStored(long number) throws Exception {
+    Optional<Bytes> block = store.read(number);
+    if (block.isEmpty()) {
+      return skipTo(number, endOfHole(number));
+    }
+    consumer.accept(
+        number, format.map(known -> known.withoutValidityFlags(block.get())).orElse(block.get()));
+    return number + 1;
+  }
+
+  /** A store has a hole if the application has appended a later block itself. */
+  private long endOfHole(long number) {
+    long limit = lower(store.durableHeight(), gaps.requiredFrom());
+    if (!isBelow(number, limit)) {
+      throw new IllegalStateException(
+          "the store does not have the block; restore it, or name a later block with"
+              + " GapPolicy.startAt");
+    }
+    long end = number + 1;
+    while (isBelow(end, limit) && store.read(end).isEmpty()) {
+      end++;
+    }
+    return end;
+  }
+
+  private long endOfGap(long number) {
+    AtomicLong end = new AtomicLong(number);
+    if (isBelow(number, gaps.requiredFrom())) {
+      // Blocks may have been stored since this thread looked.
+      loop.call(() ->
+          afterSkippableGap().filter(_ -> !isBelow(number, store.height())).ifPresent(end::set));
+    }
+    return end.get();
+  }
+
+  private long skipTo(long number, long end) {
+    if (end != number) {
+      gaps.reportSkipped(new BlockRange(number, end));
+    }
+    return end;
+  }
+
+  private void advanceTo(long number) {
+    store.advanceTo(number);
+    if (isBelow(store.height(), number)) {
+      follower.resume();
+    }
+  }
+}

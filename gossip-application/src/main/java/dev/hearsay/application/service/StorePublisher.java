@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import dev.hearsay.application.base.ReorderBuffer.Item;
+import java.util.function.Supplier;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.store.StoreConfigurations;
+import dev.hearsay.application.store.StoreTarget;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Stores the blocks that the application publishes in a followed channel. A block that the channel
+ * would discard or stop at is refused first, because a store keeps every block for good.
+ * Thread-safe.
+ *
+ * @param maxMessageBytes the size of the largest block message that this node would accept
+ */
+record StorePublisher(
+    ChannelId channel,
+    StoreTarget store,
+    StoreConfigurations configurations,
+    Follower follower,
+    EventLoop loop,
+    MessageCryptoService crypto,
+    int maxMessageBytes) {
+
+  /** An upper bound on the size of a block message, excluding the block. */
+  private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
+
+  /** Checks what a peer would check on arrival. */
+  void verify(long number, Bytes block) {
+    if (number == 0) {
+      throw new IllegalArgumentException("block 0 is the join block; number your blocks from 1");
+    }
+    int limit = maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
+    if (block.length() > limit) {
+      throw new IllegalArgumentException(
+          notPublished(
+              number,
+              "it has %s bytes, but a node with this heap accepts at most %s"
+                  .formatted(block.length(), limit)));
+    }
+    if (crypto.verifyBlock(channel, number, block) instanceof BlockVerdict.Refused(String detail)) {
+      throw new IllegalArgumentException(notPublished(number, detail));
+    }
+  }
+
+  /**
+   * Stores a verified block, and then pushes it. Returns once the block is durable, and any
+   * configuration in it is in effect.
+   *
+   * @return the stage of the push
+   */
+  CompletionStage<Void> storeAndPush(
+      long number, Bytes block, Supplier<CompletionStage<Void>> push) {
+    BlockLink link = crypto.linkOf(block);
+    CompletableFuture<Void> durable = new CompletableFuture<>();
+    // The node must get the block before the height, or it would not notice another writer's block.
+    CompletionStage<Void> pushed = durable.thenCompose(_ -> push.get());
+    Await.uninterruptibly(
+        CompletableFuture.supplyAsync(() -> begin(number, block, link, durable), loop::call)
+            .thenCompose(stage -> stage));
+    if (!durable.isDone()) {
+      Await.uninterruptibly(
+          CompletableFuture.runAsync(() -> requireStored(number, block, link), loop::call));
+      durable.complete(null);
+    }
+    return pushed;
+  }
+
+  /** Passes a new block to the follower, which completes {@code durable} if it stores this copy. */
+  private CompletionStage<Void> begin(
+      long number, Bytes block, BlockLink link, CompletableFuture<Void> durable) {
+    store.write(); // A failing store must not collect further blocks in memory.
+    if (isBelow(number, store.height())) {
+      return CompletableFuture.completedStage(null);
+    }
+    requireAcceptable(number, block, link);
+    // The follower is done with a duplicate at once, and with a new block once it is durable.
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    return follower.request(() -> {
+      if (number != store.height()) {
+        follower.giveUp(store.height(), number);
+      }
+      follower.add(new Item(number, block, () -> done.complete(null)));
+      follower.then(() -> {
+        if (!done.isDone()) {
+          var _ = done.thenAccept(durable::complete);
+        }
+      });
+      follower.force();
+    });
+  }
+
+  private void requireAcceptable(long number, Bytes block, BlockLink link) {
+    Optional<String> undecided = configurations.undecided().map(ChannelObstacles::describe);
+    if (undecided.isPresent()) {
+      throw new IllegalStateException(notPublished(number, undecided.get()));
+    }
+    if (number != store.height() && !store.maySkipTo(number, block)) {
+      throw new IllegalStateException(
+          "block %s of channel '%s' is not published, because block %s is missing"
+              .formatted(
+                  Long.toUnsignedString(number), channel, Long.toUnsignedString(store.height())));
+    }
+    if (number == store.height() && !link.follows(number, store.lastHash())) {
+      throw new ForkedBlockException(
+          channel, number, "its previous hash does not match the store's last block");
+    }
+    if (store.contradictsJoinBlock(number, link)) {
+      throw new ForkedBlockException(channel, number, "it differs from the join block");
+    }
+    Optional<String> refusal = configurations.refusalOf(number, block);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(
+          notPublished(number, "its configuration is rejected: " + refusal.get()));
+    }
+  }
+
+  /** Another writer's block may have arrived first, or the store may have failed. */
+  private void requireStored(long number, Bytes block, BlockLink link) {
+    store.write();
+    if (!isBelow(number, store.height())) {
+      throw new IllegalStateException(notPublished(number, "the channel is waiting"));
+    }
+    if (store
+        .read(number)
+        .filter(stored -> link.isKnown() ? link.equals(crypto.linkOf(stored)) : block.equals(stored))
+        .isEmpty()) {
+      throw new ForkedBlockException(channel, number, "the store does not have this block");
+    }
+  }
+
+  private String notPublished(long number, String reason) {
+    return "block %s of channel '%s' is not published: %s"
+        .formatted(Long.toUnsignedString(number), channel, reason);
+  }
+}

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.commit;
+
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.ORG;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.hearsay.application.acceptance.RunningNodes;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.ChannelLog;
+import dev.hearsay.application.service.GapPolicy;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.InMemoryChannelStore;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.testkit.commit.OrderedChain.Kind;
+import dev.hearsay.testkit.simulation.BlockContent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the application of a followed channel sees of its configuration updates. */
+@Tag("slow")
+final class FollowedUpdatesTest {
+  private static final OrgId LAST_ORG = new OrgId("Org2MSP");
+
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
+  private final OrderedChain chain = newChain();
+  private final List<Object> received = new CopyOnWriteArrayList<>();
+
+  private OrderedChain newChain() {
+    Map<OrgId, List<Endpoint>> anchors = new LinkedHashMap<>();
+    anchors.put(ORG, List.of(RunningNodes.external("a")));
+    anchors.put(LAST_ORG, List.of(RunningNodes.external("other")));
+    return new OrderedChain(nodes.authority(), CHANNEL, anchors, /* omitsLast= */ false);
+  }
+
+  private GossipService start(String name, OrgId org, NodeSettings settings) {
+    return nodes
+        .node(name)
+        .org(org)
+        .settings(settings)
+        .ports(ports -> ports.wrap(MessageCodec.class, KeylessBlockCodec::new))
+        .start();
+  }
+
+  private GossipService start(String name) {
+    return start(name, ORG, RunningNodes.FAST);
+  }
+
+  private void order(Kind... kinds) {
+    List.of(kinds).forEach(kind -> chain.add(kind, BlockContent.random(100)));
+  }
+
+  private Bytes block(long number) {
+    return chain.block(number).orElseThrow();
+  }
+
+  private ChannelConfig joinConfig(long number) {
+    return chain.joinBlock(number).config().withBlock(block(number));
+  }
+
+  private ChannelStore storeWith(LongStream numbers) {
+    ChannelStore store = new InMemoryChannelStore();
+    numbers.forEach(number -> store.append(number, block(number)));
+    return store;
+  }
+
+  private ChannelLog follow(GossipService node, long join, ChannelStore store, GapPolicy gaps) {
+    return node.follow(joinConfig(join), store, (number, _) -> received.add(number), gaps);
+  }
+
+  private ChannelLog follow(GossipService node, long join) {
+    return follow(node, join, new InMemoryChannelStore(), GapPolicy.waitForEveryBlock());
+  }
+
+  private static ChannelConfig configOf(GossipService node) {
+    return node.view().channel(CHANNEL).orElseThrow().config();
+  }
+
+  private static void assertWaits(ChannelLog log, String reason) {
+    awaitUntil(() -> log.waiting().orElse("").contains(reason));
+  }
+
+  @Test
+  void publishedUpdateIsInEffectOnReturnAndARefusedOneIsNotStored() {
+    order(Kind.ORDERER_CHANGE, Kind.TRANSACTIONS, Kind.UNAUTHORIZED_UPDATE);
+    GossipService node = start("a");
+    ChannelLog log = follow(node, 0);
+
+    log.publish(1, block(1));
+    log.publish(2, block(2));
+
+    assertThat(configOf(node)).isEqualTo(joinConfig(1));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> log.publish(3, block(3)))
+        .withMessageContaining("its configuration is rejected");
+    assertThat(log.height()).isEqualTo(3);
+    assertThat(log.waiting()).isEmpty();
+  }
+
+  @Test
+  void consumerMayPassOnOldUpdatesAfterARestart() {
+    order(Kind.GUEST_ORGANIZATION, Kind.GUEST_ORGANIZATION, Kind.ORDERER_CHANGE);
+    GossipService node = start("a");
+
+    node.follow(
+        joinConfig(0),
+        storeWith(LongStream.of(1, 2, 3)),
+        (number, _) -> {
+          done(node.joinChan(joinConfig(number)));
+          received.add(configOf(node));
+        });
+
+    awaitUntil(() -> received.size() == 3);
+    assertThat(received).containsOnly(joinConfig(3));
+  }
+
+  @Test
+  void channelStopsAtARefusedUpdateAndSaysWhy() {
+    order(Kind.TRANSACTIONS, Kind.UNAUTHORIZED_UPDATE);
+    GossipService source = start("a");
+    done(source.joinChan(joinConfig(0)));
+    ChannelLog log = follow(start("b"), 0);
+    nodes.connectAll();
+
+    LongStream.of(1, 2).forEach(number -> done(source.gossipBlock(CHANNEL, number, block(number))));
+
+    assertWaits(log, "block 2 of channel 'trade' has a configuration that was rejected");
+    awaitUntil(() -> received.equals(List.of(1L)));
+  }
+
+  @Test
+  void removedOrganizationDoesNotRejoinAfterARestart() {
+    order(Kind.REMOVED_ORGANIZATION);
+    GossipService node = start("other", LAST_ORG, RunningNodes.FAST);
+
+    ChannelLog log = follow(node, 0, storeWith(LongStream.of(1)), GapPolicy.waitForEveryBlock());
+    done(node.joinChan(joinConfig(0)));
+
+    assertWaits(log, "an update has removed Org2MSP");
+    assertThat(node.view().channel(CHANNEL)).isEmpty();
+  }
+
+  @Test
+  void oldBlockThatTheJoinBlockCannotVerifyIsNamedWithAWayOut() {
+    order(Kind.TRANSACTIONS, Kind.ORDERER_CHANGE, Kind.TRANSACTIONS);
+    start("a").follow(joinConfig(0), storeWith(LongStream.of(1, 2, 3)), (_, _) -> {});
+    ChannelLog log = follow(start("b"), 2);
+    nodes.connectAll();
+
+    assertWaits(log, "cannot verify block 1");
+
+    assertThat(log.waiting().orElseThrow()).contains("earlier join block", "startAt(3)");
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void skipPassesOverTheHoleBelowAnAppendedConfiguration() {
+    order(Kind.TRANSACTIONS, Kind.TRANSACTIONS, Kind.ANCHOR_PEERS);
+
+    follow(start("a"), 3, storeWith(LongStream.of(3)), GapPolicy.skip(received::add));
+
+    awaitUntil(() -> received.equals(List.of(new BlockRange(1, 3), 3L)));
+  }
+
+  @Test
+  void positionBeyondEveryStoreIsNamed() {
+    ChannelLog log = follow(start("a"), 0, new InMemoryChannelStore(), GapPolicy.startAt(15));
+
+    assertWaits(log, "the consumer needs block 15");
+  }
+
+  @Test
+  void blockAboveTheLimitForGossipIsNotStored() {
+    chain.add(Kind.TRANSACTIONS, BlockContent.random(100_000));
+    var checks = new BlockSettings.Checks(50_000, 100, 4, 1 << 20);
+    NodeSettings small =
+        RunningNodes.FAST.with(
+            RunningNodes.FAST
+                .channels()
+                .with(channels ->
+                    channels.blocks =
+                        channels.blocks.with(blocks -> blocks.checks = checks)));
+    ChannelLog log = follow(start("a", ORG, small), 0);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> log.publish(1, block(1)))
+        .withMessageContaining("accepts at most");
+    assertThat(log.height()).isEqualTo(1);
+  }
+}
