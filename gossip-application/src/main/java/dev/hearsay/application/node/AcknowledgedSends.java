@@ -4,10 +4,8 @@ package dev.hearsay.application.node;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,27 +19,29 @@ import java.util.function.Predicate;
  */
 final class AcknowledgedSends {
 
-  /** Sends a message to one peer and waits for its acknowledgment. */
+  /** Sends the message to one peer and waits for its acknowledgment. */
   @FunctionalInterface
   interface Sender {
-    void sendAcked(
-        PeerAddress target, long token, GossipMessage message, Duration timeout, Now now);
+    void sendAcked(PeerAddress target, long token, Now now);
   }
 
-  private final Sender sender;
   private final Randomness randomness;
   private final Consumer<Output> outputs;
   private final Map<Long, Sending> running = new HashMap<>();
   private long lastToken;
 
-  AcknowledgedSends(Sender sender, Randomness randomness, Consumer<Output> outputs) {
-    this.sender = sender;
+  AcknowledgedSends(Randomness randomness, Consumer<Output> outputs) {
     this.randomness = randomness;
     this.outputs = outputs;
   }
 
   /** Sends the message to those of its candidates that are still eligible. */
-  void begin(long ticket, Command.SendByCriteria command, Predicate<PkiId> isEligible, Now now) {
+  void begin(
+      long ticket,
+      Command.SendByCriteria command,
+      Predicate<PkiId> isEligible,
+      Sender sender,
+      Now now) {
     List<PeerAddress> candidates =
         command.candidates().stream().filter(each -> isEligible.test(each.peer())).toList();
     if (candidates.size() < command.minAck()) {
@@ -57,7 +57,7 @@ final class AcknowledgedSends {
     }
     running.put(token, new Sending(ticket, targets.size(), command.minAck()));
     for (PeerAddress target : targets) {
-      sender.sendAcked(target, token, command.message(), command.timeout(), now);
+      sender.sendAcked(target, token, now);
     }
   }
 

@@ -98,6 +98,8 @@ final class CommandHandler {
       case Command.UpdateLedgerHeight update -> {
         if (update.wantsSkipped()) {
           channels.fetchSkipped(update.channel());
+        } else {
+          channels.awaitJudgedUpdates(update.channel());
         }
         boolean isJoined =
             channels.updateLedgerHeight(
@@ -105,7 +107,7 @@ final class CommandHandler {
         doneIf(isJoined, ticket, update.channel());
       }
       case Command.ShareBelow(var channel, long number) ->
-          doneIf(channels.shareBelow(channel, number), ticket, channel);
+          doneIf(channels.shareBelow(channel, number, now), ticket, channel);
       case Command.WithdrawBlock(var channel, long number) ->
           doneIf(channels.withdrawBlock(channel, number, now), ticket, channel);
       case Command.UpdateChaincodes(var channel, var chaincodes) -> {

@@ -243,7 +243,7 @@ public sealed interface Input {
     /** Forgets a delivered block that a ledger has discarded, so that another copy is fetched. */
     record WithdrawBlock(ChannelId channel, long number) implements InChannel {}
 
-    /** Withholds the blocks from {@code number} on, which is unsigned, from other organizations. */
+    /** Withholds the blocks from {@code number} on, which is unsigned, from all peers. */
     record ShareBelow(ChannelId channel, long number) implements InChannel {}
 
     /**
@@ -252,7 +252,9 @@ public sealed interface Input {
      *
      * @param lastHash the hash of the ledger's last block, or empty if unknown
      * @param advertised the height to publish in the StateInfo
-     * @param wantsSkipped whether the ledger still needs the blocks that the channel skips
+     * @param wantsSkipped whether the ledger still needs the blocks that the channel skips, because
+     *     the application fills it. Otherwise, the node fills the ledger, and the height also shows
+     *     that every configuration update below it has been judged
      */
     record UpdateLedgerHeight(
         ChannelId channel, long height, Bytes lastHash, long advertised, boolean wantsSkipped)

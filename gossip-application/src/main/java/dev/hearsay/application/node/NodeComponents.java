@@ -121,8 +121,7 @@ final class NodeComponents {
 
     // Sending and receiving.
     connections = connections(setup, crypto, identities, router);
-    acknowledgedSends =
-        new AcknowledgedSends(connections::sendAcked, setup.fork("acknowledged-sends"), outputs);
+    acknowledgedSends = new AcknowledgedSends(setup.fork("acknowledged-sends"), outputs);
     push = push(setup, strategies, identities, connections);
     Messenger messenger = new GossipMessenger(connections, push);
     blockFetches =
@@ -190,7 +189,7 @@ final class NodeComponents {
             join,
             leave,
             publish,
-            new Send(connections, channels, acknowledgedSends, stop, outputs),
+            new Send(ports.codec(), connections, channels, acknowledgedSends, stop, outputs),
             subscribe,
             revalidate,
             stop,

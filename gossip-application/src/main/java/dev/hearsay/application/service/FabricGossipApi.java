@@ -182,6 +182,10 @@ public interface FabricGossipApi extends AutoCloseable {
    * has the ledger height 1, because block 0 is the join block in Fabric. Block 0 is therefore
    * never delivered, and gossiping it causes a warning.
    *
+   * <p>After an update, the node verifies the channel's peers again. Blocks and the channel's
+   * direct messages for a peer wait for that peer's verdict, and are dropped if the update has
+   * excluded the peer. The stage does not wait for the verdicts.
+   *
    * @return a stage that completes when the configuration is in effect; it fails with {@link
    *     IllegalArgumentException} if the configuration cannot be used, for example because of a
    *     malformed certificate

@@ -31,10 +31,9 @@ class AcknowledgedSendsTest {
   private final List<PkiId> gone = new ArrayList<>();
   private long token;
   private boolean refuseAtOnce;
-  private final AcknowledgedSends sends =
-      new AcknowledgedSends(this::ask, new SeededRandomness(7), recorded);
+  private final AcknowledgedSends sends = new AcknowledgedSends(new SeededRandomness(7), recorded);
 
-  private void ask(PeerAddress target, long given, GossipMessage m, Duration timeout, Now now) {
+  private void ask(PeerAddress target, long given, Now now) {
     asked.add(target);
     token = given;
     if (refuseAtOnce) {
@@ -138,6 +137,7 @@ class AcknowledgedSendsTest {
             minAck,
             Duration.ofSeconds(1)),
         peer -> !gone.contains(peer),
+        this::ask,
         NOW);
   }
 

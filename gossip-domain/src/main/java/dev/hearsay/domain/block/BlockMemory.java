@@ -22,6 +22,8 @@ import dev.hearsay.domain.msgstore.MemoryBudget;
  *   <tr><td>Blocks under verification<td>3/4<td>Blocks are by far the largest messages
  *   <tr><td>Of these, blocks fetched at once<td>1/4, a third of the above<td>They fit in one peer's
  *       half, with room for the blocks that the peer pushes
+ *   <tr><td>Messages that wait for a configuration update<td>1/4<td>Each copy of a block counts,
+ *       although the copies share their memory
  *   <tr><td>Other messages under verification<td>1/16<td>These messages are small
  *   <tr><td>Block numbers that peers have offered<td>1/32, of the largest block if that exceeds the
  *       budget<td>An offer holds no block
@@ -47,6 +49,7 @@ public final class BlockMemory {
   private static final int MIN_MESSAGE_CHECK_BYTES = 256 * 1_024;
 
   private final MemoryBudget stored = new MemoryBudget(Long.MAX_VALUE);
+  private final MemoryBudget withheld;
   private final long maxOffers;
   private final long fetchedAtOnce;
   private int channels;
@@ -55,6 +58,7 @@ public final class BlockMemory {
   public BlockMemory(BlockSettings.Checks limits) {
     this.maxOffers = forOffers(limits) / OFFER_BYTES;
     this.fetchedAtOnce = forBlockChecks(limits) / FETCH_DIVISOR;
+    this.withheld = new MemoryBudget(fetchedAtOnce);
   }
 
   /** Returns the bytes of blocks under verification that the peers share fairly. */
@@ -88,6 +92,11 @@ public final class BlockMemory {
    */
   public long fetchedAtOnce() {
     return fetchedAtOnce;
+  }
+
+  /** Returns the limit on the messages that wait for a configuration update. */
+  public MemoryBudget withheld() {
+    return withheld;
   }
 
   public void channelJoined() {

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import java.util.LinkedHashSet;
@@ -56,6 +57,11 @@ public interface BlockPeers {
 
   /** Like {@link #heightClaimedBy}, but ignores StateInfos that have not been verified. */
   long verifiedHeightOf(PkiId peer);
+
+  /** Returns which blocks the peers must not get because of a configuration update. */
+  default Clearance clearance() {
+    return Clearance.ALL;
+  }
 
   /** Returns the PKI-IDs of the given peers, in the same order. */
   static Set<PkiId> idsOf(List<Reachable> peers) {

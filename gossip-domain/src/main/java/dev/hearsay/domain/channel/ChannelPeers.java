@@ -2,6 +2,7 @@
 package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -22,6 +23,7 @@ final class ChannelPeers implements BlockPeers {
 
   private final ChannelContext node;
   private final StateInfoStore store;
+  private final Clearance clearance;
   private @Nullable Lists lists;
   private @Nullable Participants participants;
 
@@ -53,9 +55,10 @@ final class ChannelPeers implements BlockPeers {
   private record Participants(
       List<Reachable> ofOwnOrg, List<Reachable> inTree, long roster, long participation) {}
 
-  ChannelPeers(ChannelContext node, StateInfoStore store) {
+  ChannelPeers(ChannelContext node, StateInfoStore store, Clearance clearance) {
     this.node = node;
     this.store = store;
+    this.clearance = clearance;
   }
 
   /**
@@ -168,6 +171,11 @@ final class ChannelPeers implements BlockPeers {
     return ofOwnOrg().stream()
         .filter(peer -> node.signals(peer.pkiId(), HeartbeatFlags.ACCEPTS_NOTICES))
         .toList();
+  }
+
+  @Override
+  public Clearance clearance() {
+    return clearance;
   }
 
   @Override

@@ -26,6 +26,7 @@ import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Holds all of a node's channels, and dispatches each message or command to the right channel.
@@ -161,7 +163,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   private void join(ChannelConfig config, Optional<GossipChannel> earlier, Now now) {
     earlier.ifPresentOrElse(
-        GossipChannel::replace, () -> directory.makeRoom(node.limits().maxChannels()));
+        left -> left.replace(now), () -> directory.makeRoom(node.limits().maxChannels()));
     sessionCount++;
     ChannelId name = config.channel();
     GossipChannel channel =
@@ -307,12 +309,13 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Sets the lowest block number that other organizations do not get, even if it is in the ledger.
+   * Sets the lowest block number that no peer gets, even if it is in the ledger.
    *
    * @return false if this node has not joined the channel or has left it
    */
-  public boolean shareBelow(ChannelId channel, long number) {
+  public boolean shareBelow(ChannelId channel, long number, Now now) {
     blocksOf(channel).ifPresent(blocks -> blocks.shareBelow(number));
+    joined(channel).ifPresent(found -> found.clearance().release(now));
     return isJoined(channel);
   }
 
@@ -324,6 +327,35 @@ public final class ChannelState implements ChannelAudience.Lookup {
   public boolean withdrawBlock(ChannelId channel, long number, Now now) {
     blocksOf(channel).ifPresent(blocks -> blocks.withdraw(number, now));
     return isJoined(channel);
+  }
+
+  /**
+   * Records that a joined channel's ledger judges each configuration update, and applies it if it
+   * is valid, before it reports a height above the update. Later blocks then wait for that height.
+   */
+  public void awaitJudgedUpdates(ChannelId channel) {
+    blocksOf(channel).ifPresent(ChannelBlocks::awaitJudgedUpdates);
+  }
+
+  /**
+   * Sends an application's message, unless a configuration update has excluded the peer. The
+   * message waits while the peer has no verdict. A channel that is not joined has no objection.
+   *
+   * @param timeout how long the message may wait, or zero if only memory limits the wait
+   * @param onDrop runs instead of {@code send} if the peer is excluded, or a limit is reached
+   */
+  public void sendIfCleared(
+      ChannelId channel,
+      PkiId peer,
+      int bytes,
+      Duration timeout,
+      Consumer<Now> send,
+      Runnable onDrop,
+      Now now) {
+    joined(channel)
+        .ifPresentOrElse(
+            found -> found.clearance().send(peer, bytes, timeout, send, onDrop, now),
+            () -> send.accept(now));
   }
 
   /**
@@ -484,14 +516,18 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return blocksOf(channel).map(ChannelBlocks::backlogBytes).orElse(0L);
   }
 
-  /** Returns whether any channel's extension is still sending blocks. */
+  /** Like {@link #isSendingBlocks(ChannelId)}, for any channel. */
   public boolean isSendingBlocks() {
     return directory.all().stream().anyMatch(channel -> isSendingBlocks(channel.id()));
   }
 
-  /** Returns whether a channel's extension is still sending blocks. */
+  /**
+   * Returns whether a channel's extension is sending blocks, or messages await a peer's verdict.
+   */
   public boolean isSendingBlocks(ChannelId channel) {
-    return blocksOf(channel).filter(ChannelBlocks::isSending).isPresent();
+    return joined(channel)
+        .filter(found -> found.blocks().isSending() || found.clearance().awaitsVerdict())
+        .isPresent();
   }
 
   /** Returns how a block can reach this node, or empty if the node is not in the channel. */

@@ -28,7 +28,9 @@ public sealed interface ChannelTimer {
     /** Removes the StateInfos of forgotten members. */
     SWEEP_STATE_INFOS,
     /** Releases the channel, once peers have had time to learn that this node left it. */
-    RELEASE
+    RELEASE,
+    /** Fails the messages that have waited too long for their recipient's verdict. */
+    END_WAIT_FOR_VERDICT
   }
 
   /**

@@ -63,6 +63,7 @@ final class GossipChannel implements ChannelAudience {
   private final StateInfoResponder responder;
   private final StateInfoAdmission admission;
   private final StateInfoRevalidation revalidation;
+  private final ChannelOutbox outbox;
   private final LeadershipMessages leadership;
 
   private ChannelConfig config;
@@ -105,14 +106,18 @@ final class GossipChannel implements ChannelAudience {
             rejections,
             session::changed);
     own = new LocalStateInfo(session, earlier, now);
-    peers = new ChannelPeers(node, store);
+    revalidation =
+        new StateInfoRevalidation(session, store, (peer, at) -> clearance().release(peer, at));
+    outbox =
+        new ChannelOutbox(
+            session, revalidation, number -> blocks().isShared(number), blockMemory.withheld());
+    peers = new ChannelPeers(node, store, outbox);
     tracker = new MembershipTracker(id(), metrics);
     blocks = newBlocks(blockMemory);
     publisher = new StateInfoPublisher(session, own, store);
     responder = new StateInfoResponder(node, id(), store);
     requests = new StateInfoRequests(session, orgs, own.mac(), responder);
     admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks);
-    revalidation = new StateInfoRevalidation(session, store);
     leadership = new LeadershipMessages(session);
   }
 
@@ -153,8 +158,7 @@ final class GossipChannel implements ChannelAudience {
     config = changed;
     session.changed();
     orgs.set(changed);
-    store.removeIf(entry -> !orgs.contains(entry.org()));
-    revalidation.begin(now);
+    revalidation.begin(orgs, blocks.firstAfterUpdate(), now);
     requests.onReconfigured(now);
   }
 
@@ -173,6 +177,7 @@ final class GossipChannel implements ChannelAudience {
   private void release(Now now) {
     session.release();
     store.removeIf(entry -> true);
+    outbox.release(now);
     node.listener().released(id(), now);
   }
 
@@ -185,16 +190,18 @@ final class GossipChannel implements ChannelAudience {
    * Retires this instance because the node has rejoined the channel and a new instance has taken
    * over.
    */
-  void replace() {
+  void replace(Now now) {
     session.replace();
     blocks.stop();
     store.removeIf(entry -> true);
+    outbox.release(now);
   }
 
   // ---- commands
 
   void ledgerHeight(long height, Bytes lastHash, long advertised, Now now) {
     blocks.ledgerHeight(height, lastHash, now);
+    outbox.release(now);
     if (own.ledgerHeight(advertised, now)) {
       publisher.onOwnHeight(now);
     }
@@ -338,6 +345,7 @@ final class GossipChannel implements ChannelAudience {
       }
       case TRACK_MEMBERSHIP -> trackMembership(now);
       case RELEASE -> release(now);
+      case END_WAIT_FOR_VERDICT -> outbox.release(now);
     }
   }
 
@@ -422,6 +430,11 @@ final class GossipChannel implements ChannelAudience {
   @Override
   public boolean isEligible(PkiId peer) {
     return store.contains(peer);
+  }
+
+  @Override
+  public ChannelOutbox clearance() {
+    return outbox;
   }
 
   @Override

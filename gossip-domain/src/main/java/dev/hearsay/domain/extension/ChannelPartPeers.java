@@ -4,6 +4,7 @@ package dev.hearsay.domain.extension;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.channel.ChannelContext;
 import dev.hearsay.domain.channel.ChannelSession;
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -68,6 +69,11 @@ public final class ChannelPartPeers implements PartPeers {
   @Override
   public boolean acceptsCompression(PkiId member) {
     return node.signals(member, HeartbeatFlags.ACCEPTS_COMPRESSION);
+  }
+
+  @Override
+  public Clearance clearance() {
+    return peers.clearance();
   }
 
   @Override

@@ -79,7 +79,7 @@ public enum Rejection {
   BAD_CHANNEL_MAC,
   /**
    * The sender has not sent a StateInfo message for the channel, so it may not pull the channel's
-   * blocks.
+   * blocks. Also counts the messages that are not sent because an update has excluded the peer.
    */
   NOT_ELIGIBLE,
   /** This node has left the channel. */

@@ -3,6 +3,7 @@ package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.block.state.BlockCarrier;
 import dev.hearsay.domain.compression.CompressionQueue;
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -135,7 +136,8 @@ public final class BlockParts implements BlockCarrier {
   /**
    * Splits a valid block that enters the prefix tree at this node, provided that the block is large
    * and at least half of the tree's members accept parts. If fewer members accept parts, the tree
-   * has to carry the whole block anyway.
+   * has to carry the whole block anyway. So it does if the block is withheld from a member, because
+   * the others would have to wait for that member's share.
    *
    * @param from the peer outside the tree that pushed the block, or {@link PkiId#NONE} if this node
    *     published it
@@ -145,8 +147,11 @@ public final class BlockParts implements BlockCarrier {
     if (block.envelope().payload().length() < SlowLink.LARGE_BYTES || assembled.contains(number)) {
       return;
     }
-    int members = services.peers().members().size();
-    if (members > 0 && 2 * (members + 1) >= treeSize + 1) {
+    List<Reachable> members = services.peers().members();
+    Clearance clearance = services.peers().clearance();
+    if (!members.isEmpty()
+        && 2 * (members.size() + 1) >= treeSize + 1
+        && members.stream().noneMatch(member -> clearance.isWithheld(member.pkiId(), number))) {
       split.add(number);
       int recipients = services.membersWithout(number).size();
       if (recipients > 0) {

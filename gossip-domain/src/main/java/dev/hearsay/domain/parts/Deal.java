@@ -120,6 +120,8 @@ final class Deal {
     members.forEach(member -> recipients.put(member.pkiId(), new Recipient(member, now)));
     if (services.peers().acceptFlowControl()) {
       services.recipientsOf(manifest()).forEach(member -> leftOut.add(member.pkiId()));
+      // A relay may not have seen the update that excludes these peers.
+      leftOut.addAll(services.peers().clearance().excluded());
       leftOut.removeAll(recipients.keySet());
     }
     this.relays = relays.stream().map(r -> requireNonNull(recipients.get(r.pkiId()))).toList();

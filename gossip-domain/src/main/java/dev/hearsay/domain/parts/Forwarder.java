@@ -3,6 +3,7 @@ package dev.hearsay.domain.parts;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
@@ -41,7 +42,14 @@ final class Forwarder implements MemoryBudget.Holder {
   void forward(Part part, List<Reachable> members, Now now) {
     SignedMessage encoded = services.codec().encode(part);
     int bytes = part.bytes().length() + part.announcement().signed().weight();
+    Clearance clearance = services.peers().clearance();
+    long number = part.announcement().manifest().number();
     for (Reachable member : members) {
+      if (clearance.isWithheld(member.pkiId(), number)) {
+        clearance.sendLater(
+            member.pkiId(), number, bytes, at -> services.send(member, encoded, at), now);
+        continue;
+      }
       waiting
           .computeIfAbsent(member.pkiId(), first -> new ArrayDeque<>())
           .add(new Waiting(member, encoded, bytes));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.parts;
 
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.GossipMessage;
@@ -34,6 +35,11 @@ public interface PartPeers {
 
   /** Returns whether a member accepts compressed blocks. */
   boolean acceptsCompression(PkiId member);
+
+  /** Returns which blocks the peers must not get because of a configuration update. */
+  default Clearance clearance() {
+    return Clearance.ALL;
+  }
 
   /** Returns the unsigned ledger height that a member claims. */
   long heightClaimedBy(PkiId member);

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.routing;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -39,6 +40,11 @@ public interface ChannelAudience {
    */
   default boolean getsManyCopies() {
     return false;
+  }
+
+  /** Returns which blocks the peers must not get because of a configuration update. */
+  default Clearance clearance() {
+    return Clearance.ALL;
   }
 
   /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.routing;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.discovery.DisclosurePolicy;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -232,11 +234,25 @@ public final class PushGossip {
         router.route(
             batch.stream().filter(message -> !isSuperseded(message, known)).toList(), view);
     for (PeerMessage copy : result.messages()) {
-      Lane lane = Lane.of(copy.message().content());
-      sender.send(copy.target().address(), copy.envelope(), lane, now);
+      send(copy, channels, now);
     }
     result.unrouted().forEach(this::reject);
     reportBlocks(result.messages());
+  }
+
+  private void send(PeerMessage copy, ChannelAudience.Lookup lookup, Now now) {
+    Content content = copy.message().content();
+    PeerAddress to = copy.target().address();
+    Consumer<Now> send = at -> sender.send(to, copy.envelope(), Lane.of(content), at);
+    if (content instanceof Content.DataMessage(Content.Payload block)) {
+      Clearance clearance =
+          lookup.audience(copy.message().message().channel()).orElseThrow().clearance();
+      if (clearance.isWithheld(to.peer(), block.number())) {
+        clearance.sendLater(to.peer(), block.number(), copy.envelope().weight(), send, now);
+        return;
+      }
+    }
+    send.accept(now);
   }
 
   /**

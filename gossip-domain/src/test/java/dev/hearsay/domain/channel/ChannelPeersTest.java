@@ -3,6 +3,7 @@ package dev.hearsay.domain.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.connection.Clearance;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.extension.ChannelPartPeers;
@@ -30,7 +31,7 @@ final class ChannelPeersTest {
           new StateInfoBudget(fixture.node),
           new Rejections(fixture.events),
           () -> {});
-  private final ChannelPeers list = new ChannelPeers(fixture.node, store);
+  private final ChannelPeers list = new ChannelPeers(fixture.node, store, Clearance.ALL);
   private final ChannelPartPeers parts =
       new ChannelPartPeers(
           new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1, () -> {}), list);

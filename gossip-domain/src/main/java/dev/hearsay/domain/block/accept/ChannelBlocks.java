@@ -41,6 +41,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
@@ -100,6 +101,7 @@ public final class ChannelBlocks {
   private final ChannelId channel;
   private final Duration sweepInterval;
   private final Messenger messenger;
+  private final MessageCodec codec;
   private final Scheduler<BlockTimer> timers;
   private final BlockVerificationQueue verifications;
   private final BiConsumer<BlockEvent, Now> listener;
@@ -143,6 +145,7 @@ public final class ChannelBlocks {
       BiConsumer<BlockEvent, Now> listener) {
     this.channel = channel;
     this.messenger = services.messenger();
+    this.codec = services.codec();
     this.timers = services.timers();
     this.verifications = verifications;
     this.listener = listener;
@@ -273,6 +276,7 @@ public final class ChannelBlocks {
       failed(copy, Rejection.WRONG_PREVIOUS_HASH, problem.get(), now);
       return;
     }
+    delivered.namesConfiguration(number, codec.lastConfigurationOf(block.block()));
     store(number, block.message().envelope(), block.link(), now);
     if (!copy.isPushed()) {
       fetcher.source().fetchedFrom(copy.from());
@@ -344,6 +348,7 @@ public final class ChannelBlocks {
       reports.forked("the local publisher", named(number, problem.get()));
       return problem;
     }
+    delivered.namesConfiguration(number, codec.lastConfigurationOf(payload.block()));
     accepted.published(number);
     suppliedLocally(now);
     extension.forwarding(message, number, PkiId.NONE, now);
@@ -409,6 +414,21 @@ public final class ChannelBlocks {
   /** See {@link DeliveredBlocks#shareBelow}. */
   public void shareBelow(long number) {
     delivered.shareBelow(number);
+  }
+
+  /** See {@link DeliveredBlocks#awaitJudgedUpdates}. */
+  public void awaitJudgedUpdates() {
+    delivered.awaitJudgedUpdates();
+  }
+
+  /** See {@link DeliveredBlocks#isShared}. */
+  public boolean isShared(long number) {
+    return delivered.isShared(number);
+  }
+
+  /** See {@link DeliveredBlocks#firstAfterUpdate}. */
+  public long firstAfterUpdate() {
+    return delivered.firstAfterUpdate();
   }
 
   // ---- missing blocks

@@ -3,6 +3,7 @@ package dev.hearsay.domain.block.serve;
 
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
+import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.transfer.StateTransfer;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
@@ -22,31 +23,44 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
 
   /**
    * Answers a request for a range of blocks. Another organization gets only committed blocks, as it
-   * does from a Fabric peer. Any later block may follow a configuration that removes the
-   * organization, and that this node has not applied yet.
+   * does from a Fabric peer. No peer gets a block above an update that this node has not judged. A
+   * peer's verdict is not needed, because the Readers policy is evaluated for each request.
    */
   public void answerRange(
       ConnectionInfo from, boolean isFromOwnOrg, long nonce, RemoteStateRequest range, Now now) {
-    if (!isFromOwnOrg && context.delivered().isWithheld(range.first())) {
+    DeliveredBlocks blocks = context.delivered();
+    long first = range.first();
+    if (!blocks.isShared(first)
+        && (blocks.isInLedger(first) || (isFromOwnOrg && context.store().contains(first)))) {
       return; // An empty response would deny a block that the peer may get in a moment.
     }
     BlockEncoding encoding = context.extension().encodingForRange(nonce);
     List<Long> numbers =
         StateTransfer.numbersOf(range).stream()
-            .filter(number -> isFromOwnOrg || context.delivered().isShared(number))
+            .filter(
+                number -> blocks.isShared(number) && (isFromOwnOrg || blocks.isInLedger(number)))
             .toList();
     answer(from, new RangeReader.Format(nonce, /* isPull= */ false, encoding), numbers, now);
   }
 
-  /** Answers a pull request, or returns false if its blocks can be sent from memory as they are. */
-  public boolean answerPull(ConnectionInfo from, long nonce, List<Long> numbers, Now now) {
+  /**
+   * Answers a pull request, or returns false if its blocks can be sent from memory as they are.
+   * Withheld blocks are left out, so that the peer asks another node. They are still offered,
+   * because the peer might otherwise skip them.
+   */
+  public boolean answerPull(ConnectionInfo from, long nonce, List<Long> requested, Now now) {
     PkiId peer = from.peer().pkiId();
+    List<Long> numbers =
+        requested.stream()
+            .filter(number -> !context.peers().clearance().isWithheld(peer, number))
+            .toList();
     BlockStore store = context.store();
     int largest = numbers.stream().mapToInt(store::sizeOf).max().orElse(0);
     BlockEncoding encoding = context.extension().encodingForPull(peer, largest);
     boolean encodes = !encoding.equals(BlockEncoding.NONE);
     // Blocks in memory do not wait for a reader, which may be stuck on a ledger.
     if (!(encodes && responder.hasReaderFor(peer, context.channel(), now))
+        && numbers.size() == requested.size()
         && numbers.stream().allMatch(number -> store.get(number).isPresent())) {
       return false;
     }

@@ -52,6 +52,12 @@ public final class DeliveredBlocks {
   private long ledgerHeight;
   private long sharedBelow = HIGHEST;
   private RequiredBlocks required = RequiredBlocks.NONE;
+  private boolean awaitsJudgedUpdates;
+
+  /** The range of the known updates that are not in the ledger, unless the ledger has passed it. */
+  private long firstUpdate;
+
+  private long lastUpdate;
 
   public DeliveredBlocks(int maxRuns) {
     this.maxRuns = maxRuns;
@@ -86,19 +92,52 @@ public final class DeliveredBlocks {
     return floor;
   }
 
-  /** Sets the lowest number that other organizations do not get, even if it is in the ledger. */
+  /** Sets the lowest number that no peer gets, even if it is in the ledger. */
   public void shareBelow(long number) {
     sharedBelow = number;
   }
 
-  /** Returns whether another organization may get a block, which must be in the ledger. */
-  public boolean isShared(long number) {
-    return isBelow(number, lower(ledgerHeight, sharedBelow));
+  /** From now on, shares no block above a configuration update until the ledger has the update. */
+  public void awaitJudgedUpdates() {
+    awaitsJudgedUpdates = true;
   }
 
-  /** Returns whether a block is in the ledger, but other organizations do not get it yet. */
-  public boolean isWithheld(long number) {
-    return isBelow(number, ledgerHeight) && !isShared(number);
+  /**
+   * Records the last configuration block that a trusted block names. A configuration block names
+   * only itself, so if the block before it is missing, that one may be an update too.
+   */
+  public void namesConfiguration(long number, long configuration) {
+    long last = lower(number, configuration);
+    if (!isBelow(last, ledgerHeight)) {
+      long first = last == number && isBelow(height, last) && !isPast(last - 1) ? last - 1 : last;
+      firstUpdate = isBelow(lastUpdate, ledgerHeight) ? first : lower(firstUpdate, first);
+      lastUpdate = higher(lastUpdate, last);
+    }
+  }
+
+  /**
+   * Returns the lowest number that no peer gets yet, or the highest possible number if there is
+   * none. Between two known updates, any block that the ledger lacks counts as an update.
+   */
+  private long sharedBelow() {
+    return awaitsJudgedUpdates && !isBelow(lastUpdate, ledgerHeight)
+        ? lower(sharedBelow, after(higher(firstUpdate, ledgerHeight)))
+        : sharedBelow;
+  }
+
+  /** Returns whether a block follows no update that has yet to be judged. */
+  public boolean isShared(long number) {
+    return sharedBelow() == HIGHEST || isBelow(number, sharedBelow());
+  }
+
+  /** Returns the lowest number that may follow a configuration update that is being applied. */
+  public long firstAfterUpdate() {
+    return awaitsJudgedUpdates ? lower(sharedBelow(), after(height)) : 0;
+  }
+
+  /** Returns whether a block is below the height that the ledger has reported. */
+  public boolean isInLedger(long number) {
+    return isBelow(number, ledgerHeight);
   }
 
   /** Returns the height below which every block was delivered, is in the ledger, or was skipped. */
@@ -208,6 +247,7 @@ public final class DeliveredBlocks {
       run = runs.lowerEntry(run.getKey());
     }
     proven = runs.isEmpty() ? height : after(runs.lastEntry().getValue());
+    lastUpdate = lower(lastUpdate, proven - 1);
   }
 
   private void moveTo(long base) {

@@ -48,7 +48,7 @@ public record KeylessBlock(
   }
 
   /** Parses a block without verifying it. Returns empty if the block is not in this format. */
-  static Optional<KeylessBlock> parse(Bytes block) {
+  public static Optional<KeylessBlock> parse(Bytes block) {
     if (!KeylessAuthority.linkOf(block).isKnown()) {
       return Optional.empty();
     }

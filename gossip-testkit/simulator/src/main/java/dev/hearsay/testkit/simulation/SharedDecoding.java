@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.testkit.crypto.KeylessBlock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -105,9 +106,12 @@ final class SharedDecoding implements MessageCodec {
     return codec.encodeEnvelope(envelope);
   }
 
+  /** Also reads the blocks of simulated orderers. */
   @Override
   public long lastConfigurationOf(Bytes block) {
-    return codec.lastConfigurationOf(block);
+    return KeylessBlock.parse(block)
+        .map(KeylessBlock::lastConfiguration)
+        .orElseGet(() -> codec.lastConfigurationOf(block));
   }
 
   @Override
