@@ -28,17 +28,10 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
    */
   public void answerRange(
       ConnectionInfo from, boolean isFromOwnOrg, long nonce, RemoteStateRequest range, Now now) {
-    DeliveredBlocks blocks = context.delivered();
-    long first = range.first();
-    if (!blocks.isShared(first)
-        && (blocks.isInLedger(first) || (isFromOwnOrg && context.store().contains(first)))) {
-      return; // An empty response would deny a block that the peer may get in a moment.
-    }
     BlockEncoding encoding = context.extension().encodingForRange(nonce);
     List<Long> numbers =
         StateTransfer.numbersOf(range).stream()
-            .filter(
-                number -> blocks.isShared(number) && (isFromOwnOrg || blocks.isInLedger(number)))
+            .filter(number -> isFromOwnOrg || context.delivered().isInLedger(number))
             .toList();
     answer(from, new RangeReader.Format(nonce, /* isPull= */ false, encoding), numbers, now);
   }
@@ -69,8 +62,10 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
   }
 
   /**
-   * Truncates the request at the first block that is already being sent to the peer. There is no
-   * response if no blocks remain.
+   * Truncates the request at the first block that is not shared, or is already being sent to the
+   * peer. Blocks can arrive while the request is queued, so this happens when it is dequeued. There
+   * is no response if no blocks remain, because an empty one would deny a block that may follow in
+   * a moment.
    */
   private void answer(ConnectionInfo from, RangeReader.Format format, List<Long> numbers, Now now) {
     ChannelId channel = context.channel();
@@ -81,14 +76,22 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
         () -> {
           List<Long> unsent =
               numbers.stream()
+                  .takeWhile(context.delivered()::isShared)
                   .takeWhile(number -> !isSending(from.peer().pkiId(), number))
                   .toList();
-          return unsent.isEmpty() && !numbers.isEmpty()
+          return unsent.isEmpty() && !numbers.isEmpty() && !lacksWithheld(numbers.getFirst())
               ? Optional.empty()
               : Optional.of(
                   new RangeReader.Request(
                       from, channel, format, unsent, context.store().get(unsent)));
         });
+  }
+
+  private boolean lacksWithheld(long number) {
+    DeliveredBlocks blocks = context.delivered();
+    return !blocks.isShared(number)
+        && !blocks.isInLedger(number)
+        && !context.store().contains(number);
   }
 
   /** Returns whether a block is being sent to a peer, or being read for it. */

@@ -7,7 +7,11 @@ import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.Lane;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
@@ -38,7 +42,16 @@ final class TrustTest {
   }
 
   private void publishForgery(long number, boolean configures) {
-    var _ = channelOf(leader).publish(number, network.chain.forge(number, configures));
+    Bytes forgery = network.chain.forge(number, configures);
+    var _ = channelOf(leader).publish(number, forgery);
+    if (configures) {
+      // The leader does not push a configuration above a gap, which may hide another one.
+      ChannelId channel = network.chain.channel();
+      Envelope block = network.simulation.gossip(channel, number, forgery).message().envelope();
+      PeerAddress to =
+          new PeerAddress(follower.node().pkiId(), follower.node().self().internalEndpoint());
+      leader.node().command(new Command.Send(channel, block, Lane.BLOCKS, List.of(to)));
+    }
     network.await(() -> provenHeight() == number + 1);
   }
 
