@@ -242,7 +242,8 @@ class ConfigValidatorTest {
   }
 
   @Test
-  void updateThatRemovesItsSignerStaysValidOnceItIsInEffect() throws InvalidProtocolBufferException {
+  void updateThatRemovesItsSignerStaysValidOnceItIsInEffect()
+      throws InvalidProtocolBufferException {
     Bytes removal = block(after(GENESIS, members(ORG1), ADMIN1, ADMIN2));
     ConfigVerdict before = validate(GENESIS, removal);
 

@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.peer.commit.SharedJoinBlock;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
@@ -10,6 +9,7 @@ import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.GossipService;
@@ -32,7 +32,7 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.NodeEndpoints;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitListener;
-import dev.hearsay.application.judge.ConfigurationPool;
+import dev.hearsay.peer.commit.SharedJoinBlock;
 import dev.hearsay.peer.operate.AdministerChannels;
 import dev.hearsay.peer.operate.ChannelStatuses;
 import dev.hearsay.peer.operate.NodeFactory;

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
@@ -10,7 +11,6 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.channel.ChannelManager.ChannelInfo;
 import dev.hearsay.peer.commit.ChannelMemory;
-import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.participation.ChannelHost;
 import dev.hearsay.peer.startup.NodeStartup;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.follower;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
@@ -20,7 +21,6 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

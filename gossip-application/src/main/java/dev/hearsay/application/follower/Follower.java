@@ -6,6 +6,8 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
@@ -17,8 +19,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.application.eventloop.EventLoop;
-import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -364,7 +364,10 @@ public final class Follower {
         awaitNode(CompletableFuture.completedStage(null), () -> {});
         break;
       }
-      Optional<Item> next = isPostponed ? Optional.empty() : buffer.poll(item -> ledger.maySkipTo(item.number(), item.block()));
+      Optional<Item> next =
+          isPostponed
+              ? Optional.empty()
+              : buffer.poll(item -> ledger.maySkipTo(item.number(), item.block()));
       if (next.isPresent()) {
         commit(next.get());
       } else if (steps.isEmpty()) {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.judge;
 
+import dev.hearsay.application.judge.ConfigurationPool.SharedBlock;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.id.BlockNumbers;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.application.judge.ConfigurationPool.SharedBlock;
 import java.util.Optional;
 
 /**

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.judge;
 
-import dev.hearsay.domain.port.BlockReader;
-import java.util.ArrayList;
+import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.application.follower.ChannelGossip;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -130,7 +129,11 @@ public final class ConfigurationTracker {
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
    */
   public void revalidate(
-      long last, long endOfHistory, BlockReader ledger, long first, Consumer<CommitWarning> warnings) {
+      long last,
+      long endOfHistory,
+      BlockReader ledger,
+      long first,
+      Consumer<CommitWarning> warnings) {
     for (long number : configurationsUpTo(last, ledger)) {
       if (adopt(number, endOfHistory, ledger).orElse(null) instanceof ConfigDecision.Refused) {
         // The hash chain does not cover the references between configuration blocks, so a peer may

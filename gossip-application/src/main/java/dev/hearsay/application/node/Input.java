@@ -397,7 +397,8 @@ public sealed interface Input {
     }
 
     /** Sends a response over the connection on which the original message arrived. */
-    record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Immediate {
+    record Respond(ConnectionInfo to, ChannelId channel, Envelope envelope, Lane lane)
+        implements Immediate {
       @Override
       public int dataBytes() {
         return envelope.weight();

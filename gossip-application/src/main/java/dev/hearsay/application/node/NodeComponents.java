@@ -189,7 +189,7 @@ final class NodeComponents {
             join,
             leave,
             publish,
-            new Send(ports.codec(), connections, channels, acknowledgedSends, stop, outputs),
+            new Send(connections, channels, acknowledgedSends, stop, outputs),
             subscribe,
             revalidate,
             stop,

@@ -8,9 +8,6 @@ import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.HashSet;
@@ -26,7 +23,6 @@ import java.util.function.Consumer;
 final class Send {
 
   private static final String NOT_CLEARED = "not verified under the channel's new configuration";
-  private final MessageCodec codec;
   private final Connections connections;
   private final ChannelState channels;
   private final AcknowledgedSends acknowledgedSends;
@@ -34,13 +30,11 @@ final class Send {
   private final OutputBuffer outputs;
 
   Send(
-      MessageCodec codec,
       Connections connections,
       ChannelState channels,
       AcknowledgedSends acknowledgedSends,
       Stop stop,
       OutputBuffer outputs) {
-    this.codec = codec;
     this.connections = connections;
     this.channels = channels;
     this.acknowledgedSends = acknowledgedSends;
@@ -95,13 +89,9 @@ final class Send {
   }
 
   void response(Command.Respond response, Now now) {
-    ChannelId channel =
-        codec.decode(response.envelope()) instanceof Decoded.Value<SignedMessage>(var signed)
-            ? signed.message().channel()
-            : ChannelId.NONE;
     Consumer<Now> send =
         at -> connections.respond(response.to(), response.envelope(), response.lane(), at);
-    ifCleared(channel, response.to().peer().pkiId(), response.dataBytes(), send, now);
+    ifCleared(response.channel(), response.to().peer().pkiId(), response.dataBytes(), send, now);
   }
 
   void acknowledgment(Command.Acknowledge acknowledgment, Now now) {

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.domain.channel.BlockSupply;
-import dev.hearsay.domain.block.missing.Arrival;
-import dev.hearsay.application.node.Reply;
-import dev.hearsay.application.node.Input.Command;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
@@ -13,10 +9,14 @@ import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.log.RepeatFilter;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.RetriedStep.Failure;
 import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreConfigurations.Undecided;
 import dev.hearsay.application.store.StoreTarget;
+import dev.hearsay.domain.block.missing.Arrival;
+import dev.hearsay.domain.channel.BlockSupply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -90,7 +90,8 @@ final class DirectMessages {
   }
 
   CompletionStage<Void> respond(ReceivedMessage to, GossipMessage message) {
-    return commands.execute(new Command.Respond(to.from(), unsigned(message), laneOf(message)));
+    return commands.execute(
+        new Command.Respond(to.from(), message.channel(), unsigned(message), laneOf(message)));
   }
 
   CompletionStage<Void> acknowledge(ReceivedMessage message, String error) {

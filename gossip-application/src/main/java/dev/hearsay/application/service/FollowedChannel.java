@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.platform.Deadline;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.follower.ChannelGossip;
@@ -15,6 +14,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,8 @@ final class FollowedChannel implements ChannelLog {
   private volatile @Nullable Thread consumerThread;
 
   /** The arguments of {@link GossipService#follow}. */
-  record Request(ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {}
+  record Request(
+      ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {}
 
   FollowedChannel(NodeApi node, FollowedChannels.Shared shared, Request request) {
     this.node = node;
@@ -71,7 +72,8 @@ final class FollowedChannel implements ChannelLog {
     this.scope = new LoopScope(loop, failure -> Follower.log(channel, failure));
     MessageCryptoService crypto = node.ports.crypto();
     this.configurations =
-        new StoreConfigurations(gossip, node.ports.codec(), crypto, shared.pool(), request.config());
+        new StoreConfigurations(
+            gossip, node.ports.codec(), crypto, shared.pool(), request.config());
     RetriedStep writing = new RetriedStep(() -> "write to the store", scope, this::retry);
     RetriedStep saving = new RetriedStep(() -> "write to the store", scope, this::retry);
     RetriedStep checking = new RetriedStep(() -> "check the next block", scope, this::retry);
@@ -118,7 +120,8 @@ final class FollowedChannel implements ChannelLog {
   void start() {
     try {
       Await.uninterruptibly(
-          CompletableFuture.supplyAsync(() -> store.join(follower), loop::call).thenCompose(it -> it));
+          CompletableFuture.supplyAsync(() -> store.join(follower), loop::call)
+              .thenCompose(it -> it));
       scope.execute(this::check);
     } catch (RuntimeException | Error failure) {
       stop();

@@ -4,7 +4,6 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.eventloop.LoopThreads;
 import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import java.time.Duration;
 import java.util.Map;
@@ -24,7 +23,8 @@ final class FollowedChannels {
    * @param timeout how long a block or a call may take before its channel counts as waiting
    * @param maxMessageBytes the size of the largest block message that the node accepts
    */
-  record Shared(LoopThreads threads, ConfigurationPool pool, Duration timeout, int maxMessageBytes) {}
+  record Shared(
+      LoopThreads threads, ConfigurationPool pool, Duration timeout, int maxMessageBytes) {}
 
   FollowedChannels(NodeApi node, BlockSettings settings) {
     this.node = node;

@@ -66,7 +66,8 @@ final class RetriedStep {
 
   private void pauseAfter(Throwable cause) {
     Duration pause = failure == null ? Duration.ZERO : PAUSE;
-    failure = new Failure("cannot %s, and will try again: %s".formatted(action.get(), cause), cause);
+    failure =
+        new Failure("cannot %s, and will try again: %s".formatted(action.get(), cause), cause);
     isPaused = true;
     loop.after(
         pause,

@@ -2,9 +2,10 @@
 
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.follower.Follower;
-import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
@@ -23,7 +24,6 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.application.eventloop.LoopScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.ReorderBuffer.Item;
-import java.util.function.Supplier;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.store.StoreConfigurations;
@@ -17,6 +16,7 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Stores the blocks that the application publishes in a followed channel. A block that the channel
@@ -135,7 +135,8 @@ record StorePublisher(
     }
     if (store
         .read(number)
-        .filter(stored -> link.isKnown() ? link.equals(crypto.linkOf(stored)) : block.equals(stored))
+        .filter(
+            stored -> link.isKnown() ? link.equals(crypto.linkOf(stored)) : block.equals(stored))
         .isEmpty()) {
       throw new ForkedBlockException(channel, number, "the store does not have this block");
     }

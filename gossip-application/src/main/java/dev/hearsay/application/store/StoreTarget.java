@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.store;
 
-import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.application.follower.Follower;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
@@ -15,16 +8,23 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.CommitTarget;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.block.RequiredBlocks;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * Puts the accepted blocks of a followed channel into its store, and saves the consumer's position
@@ -264,7 +264,8 @@ public final class StoreTarget implements CommitTarget {
             .map(needed -> lower(needed, firstRequired()))
             .filter(needed -> isBelow(height, needed))
             .orElse(0L);
-    return new RequiredBlocks(from, /* hasLedger= */ true, needs.first(), configurations.joinNumber());
+    return new RequiredBlocks(
+        from, /* hasLedger= */ true, needs.first(), configurations.joinNumber());
   }
 
   /** Returns the lowest block that the consumer needs and must not skip. Thread-safe. */

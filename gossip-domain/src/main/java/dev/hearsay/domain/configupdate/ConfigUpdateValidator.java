@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.configupdate;
 
-import dev.hearsay.domain.port.MessageCryptoService.SignedData;
-import java.util.function.BiFunction;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.config.ConfigElement;
 import dev.hearsay.domain.config.ConfigElements;
 import dev.hearsay.domain.config.InvalidConfigException;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.configupdate.ConfigDecision.Accepted;
 import dev.hearsay.domain.configupdate.ConfigDecision.Ignored;
 import dev.hearsay.domain.configupdate.ConfigDecision.Refused;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.ConfigTransaction;
 import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
 import dev.hearsay.domain.port.LedgerCrypto;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * A validator that decides whether a channel should adopt the configuration that a block contains.
@@ -46,7 +46,8 @@ public final class ConfigUpdateValidator {
 
   /** Creates a validator that finds the signers under the current configuration with a function. */
   public ConfigUpdateValidator(
-      BlockFormat format, BiFunction<ChannelConfig, List<SignedData>, Optional<Signers>> signersUnder) {
+      BlockFormat format,
+      BiFunction<ChannelConfig, List<SignedData>, Optional<Signers>> signersUnder) {
     this.format = format;
     this.signersUnder = signersUnder;
   }

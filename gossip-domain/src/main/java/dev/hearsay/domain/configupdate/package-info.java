@@ -2,9 +2,8 @@
 
 /**
  * Authorization of changes to a channel's configuration. {@link
- * dev.hearsay.domain.configupdate.ConfigUpdateValidator} replays a block's signed update
- * against the current configuration, and checks the modification policy of every element that
- * changes.
+ * dev.hearsay.domain.configupdate.ConfigUpdateValidator} replays a block's signed update against
+ * the current configuration, and checks the modification policy of every element that changes.
  */
 @InternalApi
 @NullMarked

@@ -13,9 +13,10 @@ import java.util.Optional;
 
 /**
  * The checks that only a node with a ledger needs: for configuration updates, old blocks, orderers
- * and private data. A full node does not start without this port, and a followed channel then leaves
- * its updates to the application. A node gets the port from {@link MessageCryptoService#ledgerCrypto}, so both must use
- * the same channel configurations. Implementations must be thread-safe.
+ * and private data. A full node does not start without this port, and a followed channel then
+ * leaves its updates to the application. A node gets the port from {@link
+ * MessageCryptoService#ledgerCrypto}, so both must use the same channel configurations.
+ * Implementations must be thread-safe.
  *
  * <p>Not promised: constant-time execution.
  */
@@ -56,8 +57,8 @@ public interface LedgerCrypto {
 
   /**
    * Works like {@link #signers}, but under a configuration that need not be in effect. An
-   * application needs this to validate an update that the node has already applied. The default uses
-   * the configuration in effect.
+   * application needs this to validate an update that the node has already applied. The default
+   * uses the configuration in effect.
    */
   default Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
     return signers(config.channel(), signatures);

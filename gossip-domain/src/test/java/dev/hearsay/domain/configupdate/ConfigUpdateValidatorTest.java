@@ -8,14 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.hearsay.domain.config.ConfigElement;
 import dev.hearsay.domain.config.ConfigElements;
-import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.configupdate.ConfigDecision.Accepted;
 import dev.hearsay.domain.configupdate.ConfigDecision.Ignored;
 import dev.hearsay.domain.configupdate.ConfigDecision.Refused;
 import dev.hearsay.domain.configupdate.ListedBlocks.Text;
 import dev.hearsay.domain.configupdate.ListedBlocks.Transaction;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockFormat.SignedUpdate;

@@ -2,21 +2,21 @@
 
 package dev.hearsay.ledger;
 
-import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
-import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.peer.commit.LoadedJoinBlock;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileNames;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.config.ConfigBlocks;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.wire.config.FileKind;
 import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.HashedBlock;
@@ -257,7 +257,8 @@ public final class ChannelFile implements JoinBlock {
 
   private static ChannelConfig readConfig(Path file, HashedBlock header, Bytes block) {
     try {
-      return new FabricBlockFormat().configuration(block)
+      return new FabricBlockFormat()
+          .configuration(block)
           .orElseThrow(() ->
               new SetupException(
                   "%s: block %s contains no configuration; %s"

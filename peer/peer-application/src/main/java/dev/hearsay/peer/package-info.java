@@ -25,9 +25,9 @@
  *       dev.hearsay.peer.participation.ChannelHost}.
  *   <li>Renewing certificates: {@link dev.hearsay.peer.operate.NodeFactory}.
  *   <li>Events: {@link dev.hearsay.peer.commit.CommitListener}.
- *   <li>Running a channel: {@link dev.hearsay.application.eventloop.EventLoop} runs its state machines,
- *       which reach the gossip service through {@link dev.hearsay.application.follower.ChannelGossip}. The
- *       simulator replaces both.
+ *   <li>Running a channel: {@link dev.hearsay.application.eventloop.EventLoop} runs its state
+ *       machines, which reach the gossip service through {@link
+ *       dev.hearsay.application.follower.ChannelGossip}. The simulator replaces both.
  * </ul>
  *
  * <p>Besides the gossip service's public API, the peer mainly uses these internal types: {@code

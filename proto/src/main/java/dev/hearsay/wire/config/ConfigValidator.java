@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.config;
 
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
@@ -14,8 +14,9 @@ import java.util.Optional;
  * the block are not enough, so administrators must also have signed the update that produced the
  * configuration.
  *
- * <p>The block must already have been verified. The verdict does not change once the node has applied
- * the update, provided that the adapter implements {@link LedgerCrypto#signersUnder}. Thread-safe.
+ * <p>The block must already have been verified. The verdict does not change once the node has
+ * applied the update, provided that the adapter implements {@link LedgerCrypto#signersUnder}.
+ * Thread-safe.
  */
 public final class ConfigValidator {
   private final ConfigUpdateValidator rules;
@@ -26,7 +27,8 @@ public final class ConfigValidator {
    * @throws IllegalArgumentException if the service has no {@link LedgerCrypto}
    */
   public ConfigValidator(MessageCryptoService crypto) {
-    this.rules = new ConfigUpdateValidator(new FabricBlockFormat(), LedgerCrypto.of(crypto)::signersUnder);
+    this.rules =
+        new ConfigUpdateValidator(new FabricBlockFormat(), LedgerCrypto.of(crypto)::signersUnder);
   }
 
   /**
@@ -52,7 +54,8 @@ public final class ConfigValidator {
 
   private static ConfigVerdict verdict(ConfigDecision decision, Bytes block) {
     return switch (decision) {
-      case ConfigDecision.Accepted(var config) -> new ConfigVerdict.Accepted(config.withBlock(block));
+      case ConfigDecision.Accepted(var config) ->
+          new ConfigVerdict.Accepted(config.withBlock(block));
       case ConfigDecision.Ignored(var reason) -> new ConfigVerdict.Ignored(reason);
       case ConfigDecision.Refused(var reason) -> new ConfigVerdict.Refused(reason);
     };

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
-import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCodec;
 import java.util.Optional;
 

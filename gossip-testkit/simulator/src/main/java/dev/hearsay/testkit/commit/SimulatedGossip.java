@@ -3,6 +3,9 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
@@ -28,9 +31,6 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.trust.MessageSigner;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;

@@ -2,9 +2,9 @@
 
 package dev.hearsay.testkit.commit;
 
+import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;

@@ -10,12 +10,7 @@ import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreTarget;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.ChannelStore;
-import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.testkit.contracts.ForwardingCodec;
-import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -53,7 +48,12 @@ final class FollowedMember implements SimulationListener {
     SimulatedLoop loop = new SimulatedLoop(simulation, node, "commits", 100);
     var gossip = new SimulatedGossip(simulation, node, config.channel(), loop);
     var configurations =
-        new StoreConfigurations(gossip, new KeylessBlockCodec(simulation.codec()), node.crypto(), new ConfigurationPool(), config);
+        new StoreConfigurations(
+            gossip,
+            new KeylessBlockCodec(simulation.codec()),
+            node.crypto(),
+            new ConfigurationPool(),
+            config);
     Predicate<Runnable> always =
         step -> {
           step.run();
@@ -69,7 +69,14 @@ final class FollowedMember implements SimulationListener {
     var attempts = new StoreTarget.Attempts(always, unlessFailing, always);
     var target =
         new StoreTarget(
-            gossip, store, node.crypto(), configurations, config.block(), needs, attempts, () -> {});
+            gossip,
+            store,
+            node.crypto(),
+            configurations,
+            config.block(),
+            needs,
+            attempts,
+            () -> {});
     Follower follower = new Follower(target, gossip, loop, cause -> failure = cause);
     run = new Run(gossip, configurations, target, follower);
     failure = Optional.empty();

@@ -194,8 +194,7 @@ final class FollowedUpdatesTest {
             RunningNodes.FAST
                 .channels()
                 .with(channels ->
-                    channels.blocks =
-                        channels.blocks.with(blocks -> blocks.checks = checks)));
+                    channels.blocks = channels.blocks.with(blocks -> blocks.checks = checks)));
     ChannelLog log = follow(start("a", ORG, small), 0);
 
     assertThatIllegalArgumentException()

@@ -205,7 +205,10 @@ enum Bug {
    * one.
    */
   STORED_CONFIGURATION_IGNORED(
-      "application.judge.ConfigurationTracker", "isNewer", toAnswer(false), CommitInvariants.RIGHT_CONFIGURATION),
+      "application.judge.ConfigurationTracker",
+      "isNewer",
+      toAnswer(false),
+      CommitInvariants.RIGHT_CONFIGURATION),
 
   /** Updates need no signatures of administrators. */
   ADMINISTRATORS_NOT_CHECKED(
@@ -261,7 +264,10 @@ enum Bug {
       2),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
-      "application.follower.Follower", "makeDurable", toNothing(), CommitInvariants.PUBLISHED_IS_STORED),
+      "application.follower.Follower",
+      "makeDurable",
+      toNothing(),
+      CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
       "domain.peer.delivery.BlockStream",

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.acceptance.RunningNodes;
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.ServiceSettings;
@@ -24,7 +25,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.application.follower.RefusedBlockException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

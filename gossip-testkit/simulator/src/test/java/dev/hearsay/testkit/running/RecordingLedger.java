@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
-import dev.hearsay.application.follower.RefusedBlockException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

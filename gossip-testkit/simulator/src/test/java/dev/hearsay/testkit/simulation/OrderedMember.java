@@ -2,18 +2,18 @@
 
 package dev.hearsay.testkit.simulation;
 
-import dev.hearsay.application.base.ReorderBuffer.Item;
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.follower.CommitTarget;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
 import dev.hearsay.peer.delivery.ChannelDelivery;
-import dev.hearsay.application.follower.CommitTarget;
-import dev.hearsay.application.follower.Follower;
 import dev.hearsay.testkit.commit.SimulatedGossip;
 import dev.hearsay.testkit.commit.SimulatedLoop;
 import dev.hearsay.testkit.crypto.KeylessAuthority;

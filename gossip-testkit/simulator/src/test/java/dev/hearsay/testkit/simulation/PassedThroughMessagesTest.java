@@ -64,7 +64,10 @@ class PassedThroughMessagesTest extends SimulatedChannelFixture {
     GossipMessage answer = messages.of(new Content.RemoteStateResponse(List.of()));
     target.command(
         new Command.Respond(
-            arrived().from(), messages.unsigned(answer), Lane.of(answer.content())));
+            arrived().from(),
+            answer.channel(),
+            messages.unsigned(answer),
+            Lane.of(answer.content())));
     simulation.run(Duration.ofMillis(100));
 
     assertThat(foreignPeer.received(Content.RemoteStateResponse.class)).hasSize(1);

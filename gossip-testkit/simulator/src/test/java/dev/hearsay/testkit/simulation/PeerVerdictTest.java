@@ -158,7 +158,7 @@ final class PeerVerdictTest {
     ConnectionInfo from = request();
     update();
     send(1);
-    sender.command(new Command.Respond(from, envelope(2), Lane.BLOCKS));
+    sender.command(new Command.Respond(from, CHANNEL, envelope(2), Lane.BLOCKS));
     send(3);
     channel.publish(sender, 1);
     simulation.run(MOMENT);
@@ -183,7 +183,7 @@ final class PeerVerdictTest {
     channel.publish(sender, 1);
     decide(Verdict.EXCLUDED);
     send(2);
-    sender.command(new Command.Respond(from, envelope(3), Lane.BLOCKS));
+    sender.command(new Command.Respond(from, CHANNEL, envelope(3), Lane.BLOCKS));
     simulation.run(MOMENT);
 
     assertThat(sent).isEmpty();

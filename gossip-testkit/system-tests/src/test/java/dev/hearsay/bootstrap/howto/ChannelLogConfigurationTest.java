@@ -1,21 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.howto;
 
-import java.util.concurrent.CompletableFuture;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.SerializedBlocks;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.ByteString;
-import dev.hearsay.application.service.Await;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Guice;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.ChannelLog;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.GossipService;
@@ -31,11 +28,14 @@ import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.wire.SerializedBlocks;
+import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.Config;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

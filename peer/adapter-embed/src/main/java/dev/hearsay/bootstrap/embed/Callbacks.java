@@ -3,6 +3,8 @@ package dev.hearsay.bootstrap.embed;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.ThreadLoop;
+import dev.hearsay.application.follower.ClosingException;
 import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.RunningNode;
@@ -11,8 +13,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.peer.commit.CommitListener;
-import dev.hearsay.application.eventloop.ThreadLoop;
-import dev.hearsay.application.follower.ClosingException;
 import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.follower.ClosingException;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.UnknownChannelException;
@@ -18,7 +19,6 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.NewConfigurations;
-import dev.hearsay.application.follower.ClosingException;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;

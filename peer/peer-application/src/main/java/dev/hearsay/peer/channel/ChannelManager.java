@@ -2,12 +2,14 @@
 
 package dev.hearsay.peer.channel;
 
-import dev.hearsay.peer.commit.SharedJoinBlock;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.eventloop.LoopThreads;
+import dev.hearsay.application.eventloop.ThreadLoop;
+import dev.hearsay.application.judge.CommitWarningLog;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -16,10 +18,8 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.peer.commit.ChannelMemory;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.CommitPorts;
-import dev.hearsay.application.judge.CommitWarningLog;
 import dev.hearsay.peer.commit.Committer;
-import dev.hearsay.application.eventloop.LoopThreads;
-import dev.hearsay.application.eventloop.ThreadLoop;
+import dev.hearsay.peer.commit.SharedJoinBlock;
 import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.channel;
 
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.CommitTarget;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -12,11 +17,6 @@ import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.peer.delivery.ChannelCandidate;
 import dev.hearsay.peer.delivery.ChannelDelivery;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
-import dev.hearsay.application.eventloop.EventLoop;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.CommitTarget;
-import dev.hearsay.application.follower.Follower;
 import dev.hearsay.peer.history.Backfill;
 import dev.hearsay.peer.history.BackfillStatus;
 import dev.hearsay.peer.history.CatchUp;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.channel;
 
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -8,7 +9,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.commit.Committer;
-import dev.hearsay.application.follower.RefusedBlockException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;

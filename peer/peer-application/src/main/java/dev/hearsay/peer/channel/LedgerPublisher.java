@@ -2,6 +2,7 @@
 
 package dev.hearsay.peer.channel;
 
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
@@ -14,7 +15,6 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.LedgerWriteException;
-import dev.hearsay.application.follower.RefusedBlockException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.ConfigurationTracker;
-import dev.hearsay.application.judge.CommitWarning;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.judge.CommitWarning;
+import dev.hearsay.application.judge.ConfigurationTracker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;

@@ -2,10 +2,10 @@
 
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;

@@ -2,9 +2,6 @@
 
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.ConfigurationTracker;
-import dev.hearsay.application.judge.CommitWarning;
-import dev.hearsay.application.judge.ActiveConfiguration;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
@@ -12,6 +9,11 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.CommitTarget;
+import dev.hearsay.application.judge.ActiveConfiguration;
+import dev.hearsay.application.judge.CommitWarning;
+import dev.hearsay.application.judge.ConfigurationTracker;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
@@ -21,8 +23,6 @@ import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.CommitTarget;
 import dev.hearsay.peer.history.ChannelLedger;
 import dev.hearsay.peer.history.VerifiedBlocks;
 import java.util.List;
@@ -40,8 +40,8 @@ import java.util.function.Consumer;
  *   <li>A join block that contradicts the stored blocks is refused.
  * </ul>
  *
- * <p>This class opens the ledger and resumes after its last block. {@link LedgerTarget} then appends
- * the accepted blocks, {@link GapRules} decides which blocks may be skipped, and {@link
+ * <p>This class opens the ledger and resumes after its last block. {@link LedgerTarget} then
+ * appends the accepted blocks, {@link GapRules} decides which blocks may be skipped, and {@link
  * ConfigurationProof} checks the stored configurations.
  *
  * <p>A process may replace its gossip node while the committer stays open, so successive nodes

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.ConfigurationTracker;
-import dev.hearsay.application.judge.CommitWarning;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
-import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import java.util.ArrayList;
-import java.util.List;
+import dev.hearsay.application.judge.CommitWarning;
+import dev.hearsay.application.judge.ConfigurationTracker;
 import java.util.function.Consumer;
 
 /**
@@ -73,8 +70,7 @@ final class ConfigurationProof {
       configurations.rewind(joinNumber, joinBlock.block(), joinBlock.config());
     }
     configurations.revalidate(
-        lastConfig, endOfHistory(stored), storage.ledger(), storage.ledger().first(),
-        warnings);
+        lastConfig, endOfHistory(stored), storage.ledger(), storage.ledger().first(), warnings);
     if (isBelow(configurations.activeNumber(), stored)) {
       throw new SetupException(
           "%s: the configuration in block %s of channel '%s' does not follow from %s by valid updates; move the log aside, or join with a newer configuration block"

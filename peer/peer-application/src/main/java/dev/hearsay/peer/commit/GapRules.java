@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.SkippedConfigurations;
-import dev.hearsay.application.judge.ConfigurationTracker;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
+import dev.hearsay.application.judge.ConfigurationTracker;
+import dev.hearsay.application.judge.SkippedConfigurations;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.id.BlockNumbers;

@@ -1,38 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.base.ReorderBuffer.Item;
-import dev.hearsay.application.judge.UpdateJudge;
-import dev.hearsay.application.judge.BlockJudge;
-import dev.hearsay.application.judge.ConfigurationTracker;
-import dev.hearsay.application.judge.CommitWarning;
-import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.CommitTarget;
+import dev.hearsay.application.follower.RefusedBlockException;
+import dev.hearsay.application.judge.BlockJudge;
+import dev.hearsay.application.judge.CommitWarning;
+import dev.hearsay.application.judge.ConfigurationTracker;
+import dev.hearsay.application.judge.UpdateJudge;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.RequiredBlocks;
-import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.configupdate.ConfigDecision;
-import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.CommitTarget;
-import dev.hearsay.application.follower.RefusedBlockException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the blocks that one node supplies to the ledger, once {@link BlockJudge} and {@link

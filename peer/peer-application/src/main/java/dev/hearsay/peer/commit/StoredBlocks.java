@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.ConfigurationTracker;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.judge.ConfigurationTracker;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.InvalidConfigException;

@@ -2,6 +2,9 @@
 
 package dev.hearsay.peer.delivery;
 
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
@@ -17,9 +20,6 @@ import dev.hearsay.domain.peer.election.ElectionTimer;
 import dev.hearsay.domain.peer.election.LeaderElection;
 import dev.hearsay.domain.peer.election.Standby;
 import dev.hearsay.domain.port.SigningException;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;

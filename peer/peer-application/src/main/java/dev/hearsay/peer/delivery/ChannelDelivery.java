@@ -3,6 +3,9 @@
 package dev.hearsay.peer.delivery;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
@@ -24,9 +27,6 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.OrdererListener.ProbeResult;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;

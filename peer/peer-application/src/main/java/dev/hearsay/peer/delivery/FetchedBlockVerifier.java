@@ -2,6 +2,7 @@
 
 package dev.hearsay.peer.delivery;
 
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -9,7 +10,6 @@ import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.application.follower.Follower;
 import java.util.Optional;
 
 /** Verifies the blocks that a node fetches outside of gossip, from orderers or from peers. */

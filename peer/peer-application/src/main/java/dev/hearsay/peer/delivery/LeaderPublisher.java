@@ -3,15 +3,15 @@ package dev.hearsay.peer.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.SlowLink;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;

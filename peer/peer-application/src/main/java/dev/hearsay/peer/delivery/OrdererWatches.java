@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.delivery;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
@@ -12,7 +13,6 @@ import dev.hearsay.domain.peer.delivery.OrdererWatch;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
-import dev.hearsay.application.eventloop.LoopScope;
 import java.util.function.Function;
 
 /** Connects an {@link OrdererWatch} to an orderer client and to the loop that runs the watch. */

@@ -3,6 +3,8 @@ package dev.hearsay.peer.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Endpoint;
@@ -10,8 +12,6 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.application.eventloop.EventLoop;
-import dev.hearsay.application.follower.ChannelGossip;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

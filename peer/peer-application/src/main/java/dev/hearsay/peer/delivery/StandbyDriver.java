@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.delivery;
 
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
@@ -16,9 +19,6 @@ import dev.hearsay.domain.peer.delivery.OrdererWatch;
 import dev.hearsay.domain.peer.election.Standby;
 import dev.hearsay.domain.peer.election.StandbyOwner;
 import dev.hearsay.domain.peer.election.StandbyTimer;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.history;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.domain.InternalApi;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

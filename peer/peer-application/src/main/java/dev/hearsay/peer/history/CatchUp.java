@@ -6,6 +6,8 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.block.BlockRange;
@@ -21,8 +23,6 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.delivery.FetchedBlockVerifier;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.List;

@@ -2,13 +2,13 @@
 
 package dev.hearsay.peer.history;
 
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
 import java.util.function.Supplier;
 
 /**

@@ -3,6 +3,8 @@ package dev.hearsay.peer.history;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
@@ -14,8 +16,6 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.delivery.ChannelDelivery;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.delivery.OrdererWatches;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.Follower;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.history;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.event.DeliveryEnd;
@@ -13,7 +14,6 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
-import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.List;

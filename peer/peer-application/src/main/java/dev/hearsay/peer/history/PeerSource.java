@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.history;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.transfer.TransferPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;

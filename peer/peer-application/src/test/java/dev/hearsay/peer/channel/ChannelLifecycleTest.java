@@ -3,6 +3,7 @@ package dev.hearsay.peer.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -10,7 +11,6 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.LedgerWriteException;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.peer.testing.Chain;
 import dev.hearsay.peer.testing.ChannelFixture;
 import dev.hearsay.peer.testing.FakeGossip;

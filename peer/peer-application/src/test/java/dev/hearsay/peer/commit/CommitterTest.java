@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.peer.channel.ChannelLifecycle;
-import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.peer.testing.Chain;
 import dev.hearsay.peer.testing.ChannelFixture;
 import java.util.stream.Stream;

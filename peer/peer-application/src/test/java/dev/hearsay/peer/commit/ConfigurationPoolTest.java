@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.commit;
 
-import dev.hearsay.application.judge.ConfigurationPool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.judge.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationPool.SharedBlock;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.application.judge.ConfigurationPool.SharedBlock;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Random;
@@ -54,7 +54,8 @@ class ConfigurationPoolTest {
   void loadedJoinBlockSharesItsMspsAndReturnsTheOriginalBytes() {
     ChannelConfig known = pool.share(config("msp"));
 
-    JoinBlock loaded = SharedJoinBlock.load(new LoadedJoinBlock(config("msp"), Bytes.utf8("<msp>"), "file"), pool);
+    JoinBlock loaded =
+        SharedJoinBlock.load(new LoadedJoinBlock(config("msp"), Bytes.utf8("<msp>"), "file"), pool);
 
     assertThat(firstMsp(loaded.config())).isSameAs(firstMsp(known));
     assertThat(loaded.block()).isEqualTo(Bytes.utf8("<msp>"));

@@ -3,11 +3,11 @@ package dev.hearsay.peer.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.peer.testing.Chain;
 import dev.hearsay.peer.testing.ChannelFixture;
 import java.util.List;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.peer.testing;
 
-import dev.hearsay.application.eventloop.ManualLoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.eventloop.ManualLoop;
+import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
@@ -18,7 +19,6 @@ import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.peer.history.BatchMemory;
 import java.util.ArrayList;
 import java.util.List;

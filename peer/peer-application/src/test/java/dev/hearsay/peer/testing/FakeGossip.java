@@ -2,6 +2,9 @@
 package dev.hearsay.peer.testing;
 
 import dev.hearsay.application.base.ReorderBuffer;
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.follower.ChannelGossip;
+import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
@@ -25,9 +28,6 @@ import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.follower.ChannelGossip;
-import dev.hearsay.application.follower.Follower;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
