@@ -57,7 +57,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the fixture of the acceptance tests with the tests of the peer. -->
+        <!-- Shares the fixture of the acceptance tests, and the event loop in virtual time, with the tests of the peer. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -70,6 +70,8 @@
               <includes>
                 <include>**/RunningNodes.class</include>
                 <include>**/RunningNodes$*.class</include>
+                <include>**/ManualLoop.class</include>
+                <include>**/ManualLoop$*.class</include>
                 <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->

@@ -67,12 +67,8 @@ public record UpdateJudge(
 
   /** Records that the block with an applied configuration is being appended. */
   public void committed(long number, Bytes block, ChannelConfig config) {
-    boolean wasMember = configurations.isMember();
     configurations.committed(number, block, config);
     blocks.requireReverification();
-    if (wasMember && !configurations.isMember()) {
-      warnings.accept(new CommitWarning.Removed(number, node.view().org()));
-    }
   }
 
   /** Returns the exception that stops the channel at a configuration. */

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  */
 final class ChannelObstacles {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final String NO_READER =
+      "the channel's configuration has revoked this node's certificate, or does not let it read;"
+          + " get another certificate, or an update that admits this one";
 
   private final ChannelGossip node;
   private final BooleanSupplier isJoined;
@@ -44,6 +47,7 @@ final class ChannelObstacles {
   private final CallWatch nextBlock;
   private final RepeatFilter<Object> warnings = new RepeatFilter<>(Duration.ofMinutes(1), 10);
   private volatile @Nullable String stop;
+  private volatile @Nullable String exclusion;
   private volatile @Nullable String missingBlock;
 
   /** The height at the last {@link #check}. */
@@ -85,6 +89,7 @@ final class ChannelObstacles {
         .findFirst()
         .or(this::hungConsumer)
         .or(() -> Optional.ofNullable(stop))
+        .or(() -> Optional.ofNullable(exclusion))
         .or(this::departure)
         .or(() -> configurations.undecided().map(ChannelObstacles::describe))
         .or(() -> Optional.ofNullable(missingBlock).filter(_ -> height == store.durableHeight()));
@@ -95,14 +100,25 @@ final class ChannelObstacles {
   }
 
   private Optional<String> departure() {
-    if (isJoined.getAsBoolean()) {
-      return Optional.empty();
+    return Optional.of("the node has left the channel")
+        .filter(_ -> !isJoined.getAsBoolean() && configurations.isMember());
+  }
+
+  /** Logs once that the channel has excluded this node, and once that it has admitted it again. */
+  void checkAdmission() {
+    String before = exclusion;
+    if (!configurations.isMember()) {
+      exclusion =
+          "an update has removed %s from the channel; once another one admits it, follow the channel with that configuration block"
+              .formatted(node.view().org());
+    } else {
+      exclusion = configurations.acceptsCertificate() ? null : NO_READER;
     }
-    return Optional.of(
-        configurations.isMember()
-            ? "the node has left the channel"
-            : "an update has removed %s from the channel; once another one admits it, follow the channel with that configuration block"
-                .formatted(node.view().org()));
+    if (exclusion != null && !exclusion.equals(before)) {
+      LOG.warn("channel '{}' is waiting: {}", node.channel(), exclusion);
+    } else if (exclusion == null && before != null) {
+      LOG.info("channel '{}' admits this node again", node.channel());
+    }
   }
 
   static String describe(Undecided update) {
@@ -141,6 +157,7 @@ final class ChannelObstacles {
     boolean awaitsConsumer =
         isBelow(store.position(), store.height()) && isBelow(store.height(), store.firstRequired());
     return stop == null
+        && exclusion == null
         && configurations.undecided().isEmpty()
         && !awaitsConsumer
         && (follower.hasGap()
@@ -198,7 +215,7 @@ final class ChannelObstacles {
           .formatted(needed, Long.toUnsignedString(height));
     }
     if (!isDenied && isBelow(height, node.advertisedHeight())) {
-      return "the peers that report block %s have not sent it; check their logs and the network, and whether the channel has revoked this node"
+      return "the peers that report block %s have not sent it; check the network, and whether their logs reject this node"
           .formatted(needed);
     }
     return "no peer has block %s; start a peer that has it%s"

@@ -49,6 +49,7 @@ final class FollowedChannel implements ChannelLog {
   private final StorePublisher publisher;
   private final ConsumerFeed feed;
   private final RetriedStep consuming;
+  private final RetriedStep admitting;
   private final ChannelObstacles obstacles;
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final LastPush lastPush = new LastPush();
@@ -104,13 +105,14 @@ final class FollowedChannel implements ChannelLog {
             request.gaps(),
             new CallWatch(shared.timeout(), loop::now));
     this.consuming = new RetriedStep(this::describeConsuming, scope, this::consumeIfDue);
+    this.admitting = new RetriedStep(() -> "check this node's certificate", scope, () -> {});
     this.obstacles =
         new ChannelObstacles(
             gossip,
             () -> node.isInOrJoining(channel),
             feed,
             configurations,
-            List.of(writing, saving, checking, consuming),
+            List.of(writing, saving, checking, consuming, admitting),
             shared.timeout());
   }
 
@@ -145,6 +147,7 @@ final class FollowedChannel implements ChannelLog {
       gossip.ledgerGrew(store.height(), store.lastHash(), store.height());
     }
     consumeIfDue();
+    var _ = admitting.attempt(obstacles::checkAdmission);
     obstacles.check();
   }
 

@@ -122,8 +122,7 @@ record StorePublisher(
     }
     Optional<String> refusal = configurations.refusalOf(number, block);
     if (refusal.isPresent()) {
-      throw new IllegalArgumentException(
-          notPublished(number, "its configuration is rejected: " + refusal.get()));
+      throw new IllegalArgumentException(notPublished(number, refusal.get()));
     }
   }
 

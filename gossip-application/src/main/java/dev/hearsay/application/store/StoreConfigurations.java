@@ -13,6 +13,7 @@ import dev.hearsay.application.judge.BlockJudge;
 import dev.hearsay.application.judge.CommitWarningLog;
 import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.judge.ConfigurationTracker;
+import dev.hearsay.application.judge.OwnCertificate;
 import dev.hearsay.application.judge.SkippedConfigurations;
 import dev.hearsay.application.judge.UpdateJudge;
 import dev.hearsay.application.node.Input.Command;
@@ -36,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreConfigurations {
   private final ChannelGossip node;
   private final MessageCodec codec;
+  private final MessageCryptoService crypto;
   private final BlockJudge blocks;
+  private final OwnCertificate certificate = new OwnCertificate();
   private final long joinNumber;
   private ChannelConfig config;
 
@@ -62,6 +65,7 @@ public final class StoreConfigurations {
       ChannelConfig joined) {
     this.node = node;
     this.codec = codec;
+    this.crypto = crypto;
     this.blocks = new BlockJudge(node, crypto);
     this.config = joined.withBlock(Bytes.EMPTY);
     this.sequence = joined.sequence();
@@ -133,13 +137,22 @@ public final class StoreConfigurations {
         });
   }
 
-  /** Returns why the channel would stop at a block, or empty if it would not. */
+  /** Returns why this node must not publish the update in the next block, if it has one. */
   public Optional<String> refusalOf(long number, Bytes block) {
-    return updates != null
-            && updates.configurations().validate(number, block).orElse(null)
-                instanceof ConfigDecision.Refused(String reason)
-        ? Optional.of(reason)
-        : Optional.empty();
+    UpdateJudge judge = updates;
+    if (judge == null) {
+      return Optional.empty();
+    }
+    Optional<ConfigDecision> decision = judge.configurations().validate(number, block);
+    if (decision.orElse(null) instanceof ConfigDecision.Refused(String reason)) {
+      return Optional.of("its configuration is rejected: " + reason);
+    }
+    return decision
+        .flatMap(ConfigDecision::adopted)
+        .filter(next -> !judge.configurations().isMember(next))
+        .map(_ ->
+            "it removes this node's organization, so the node could not pass it on; publish it from"
+                + " another organization");
   }
 
   /**
@@ -155,6 +168,12 @@ public final class StoreConfigurations {
             new SkippedConfigurations(higher(height - 1, joinNumber), sequence)
                 .existBefore(named, own))
         .map(_ -> own.isPresent() ? 0 : named);
+  }
+
+  /** Returns whether the configuration in effect accepts this node's certificate. */
+  public boolean acceptsCertificate() {
+    node.view().channel(node.channel()).ifPresent(view -> certificate.check(view.config(), crypto));
+    return certificate.isAccepted();
   }
 
   // ---- The application's decisions

@@ -14,19 +14,25 @@ import dev.hearsay.application.service.ChannelLog;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.InMemoryChannelStore;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -154,6 +160,56 @@ final class FollowedUpdatesTest {
 
     assertWaits(log, "an update has removed Org2MSP");
     assertThat(node.view().channel(CHANNEL)).isEmpty();
+  }
+
+  @Test
+  void writerDoesNotStoreTheUpdateThatRemovesItsOwnOrganization() {
+    order(Kind.REMOVED_ORGANIZATION);
+    ChannelLog log = follow(start("other", LAST_ORG, RunningNodes.FAST), 0);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> log.publish(1, block(1)))
+        .withMessageContaining("publish it from another organization");
+
+    assertThat(log.height()).isEqualTo(1);
+  }
+
+  @Test
+  void revokedNodeSaysSoAndResumesOnceItIsAdmittedAgain() {
+    order(Kind.ANCHOR_PEERS, Kind.TRANSACTIONS, Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS);
+    Set<PeerIdentity> revoked = ConcurrentHashMap.newKeySet();
+    GossipService writer = startRefusing("a", revoked);
+    RunningNode reader = startRefusing("b", revoked);
+    ChannelLog log = writer.follow(joinConfig(0), new InMemoryChannelStore(), (_, _) -> {});
+    revoked.add(nodes.cryptoOf(reader).self().identity());
+    log.publish(1, block(1));
+    log.publish(2, block(2));
+    ChannelLog copy = follow(reader, 0, storeWith(LongStream.of(1)), GapPolicy.waitForEveryBlock());
+    nodes.connectAll();
+    assertWaits(copy, "has revoked this node's certificate");
+
+    revoked.clear();
+    log.publish(3, block(3));
+    log.publish(4, block(4));
+
+    awaitUntil(() -> received.equals(List.of(1L, 2L, 3L, 4L)) && copy.waiting().isEmpty());
+  }
+
+  private RunningNode startRefusing(String name, Set<PeerIdentity> revoked) {
+    return nodes
+        .node(name)
+        .settings(RunningNodes.FAST)
+        .ports(ports -> ports.wrap(MessageCodec.class, KeylessBlockCodec::new))
+        .crypto(crypto ->
+            new ForwardingCryptoService(crypto) {
+              @Override
+              public boolean verifyByChannel(
+                  ChannelId channel, PeerIdentity author, Bytes signature, Bytes message) {
+                return !revoked.contains(author)
+                    && super.verifyByChannel(channel, author, signature, message);
+              }
+            })
+        .start();
   }
 
   @Test

@@ -178,7 +178,11 @@ final class LedgerTarget implements CommitTarget {
       Optional<ChannelConfig> config) {
     BlockSummary summary = blocks.summary(block);
     BlockRange skipped = new BlockRange(height(), number);
+    boolean wasMember = configurations.isMember();
     config.ifPresent(next -> updates.committed(number, block, next));
+    if (wasMember && !configurations.isMember()) {
+      warnings.accept(new CommitWarning.Removed(number, updates.node().view().org()));
+    }
     if (storage.isStored() && number != ledger.height()) {
       storage.verified().restartAt(number);
     }

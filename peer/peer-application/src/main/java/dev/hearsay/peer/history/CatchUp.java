@@ -8,19 +8,16 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.judge.OwnCertificate;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.ChannelView;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.delivery.FetchedBlockVerifier;
 import dev.hearsay.peer.history.BatchResult.Outcome;
@@ -33,7 +30,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +54,6 @@ import org.slf4j.LoggerFactory;
 public final class CatchUp implements FetchTarget {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-  private static final Bytes PROBE = Bytes.utf8("hearsay: is this node a reader?");
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final int MAX_NAMED_PEERS = 3;
@@ -90,11 +85,7 @@ public final class CatchUp implements FetchTarget {
   private final Sources sources;
   private final FetchedBlockVerifier verifier;
   private final BatchFetcher fetcher;
-
-  /** The last configuration that was checked, and whether it accepts this node's certificate. */
-  private @Nullable ChannelConfig checked;
-
-  private boolean acceptsCertificate = true;
+  private final OwnCertificate certificate = new OwnCertificate();
 
   /** The height at the last check. */
   private long height;
@@ -136,7 +127,7 @@ public final class CatchUp implements FetchTarget {
 
   /** Returns false if the last configuration checked rejects this node. */
   public boolean acceptsCertificate() {
-    return acceptsCertificate;
+    return certificate.isAccepted();
   }
 
   private void check() {
@@ -432,21 +423,8 @@ public final class CatchUp implements FetchTarget {
     if (!ledger.isMember()) {
       return false;
     }
-    ChannelConfig config = ledger.config();
-    if (checked == null || checked.sequence() != config.sequence()) {
-      checked = config;
-      acceptsCertificate = isReader(config.channel());
-    }
-    return acceptsCertificate;
-  }
-
-  private boolean isReader(ChannelId channel) {
-    MessageCryptoService crypto = ports.crypto();
-    try {
-      return crypto.verifyByChannel(channel, crypto.self().identity(), crypto.sign(PROBE), PROBE);
-    } catch (SigningException unavailable) {
-      return true; // Without its key, the node could not fetch anything.
-    }
+    certificate.check(ledger.config(), ports.crypto());
+    return certificate.isAccepted();
   }
 
   @Override
