@@ -10,11 +10,9 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.wire.common.ConfigEnvelope;
-import dev.hearsay.wire.config.FabricBlockFormat;
 import java.util.Optional;
 
 /**
@@ -100,11 +98,6 @@ public final class ProtobufCodec implements MessageCodec {
 
   private static <T> Decoded<T> failed(DecodeFailure reason, String detail) {
     return new Decoded.Failed<>(reason, detail);
-  }
-
-  @Override
-  public Optional<BlockFormat> blockFormat() {
-    return Optional.of(new FabricBlockFormat());
   }
 
   @Override

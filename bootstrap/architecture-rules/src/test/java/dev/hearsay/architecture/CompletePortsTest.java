@@ -57,7 +57,6 @@ class CompletePortsTest {
           entry("IdentityValidator.nameOf", "The log shows the PKI-ID instead."),
           entry("Ledger.appendInvalidConfiguration", "Appends a block that configures nothing."),
           entry("LedgerCrypto.signersUnder", "Only matters if an application validates twice."),
-          entry("MessageCodec.blockFormat", "The application decides about updates."),
           entry("BlockFormat.withoutValidityFlags", "Only Fabric's format has such flags."),
           entry("LedgerStore.backfills", "The node fetches the old blocks."),
           entry("LedgerStore.contains", "The node opens the ledger to find out."),

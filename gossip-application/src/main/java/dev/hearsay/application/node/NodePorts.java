@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.application.base.Deflate;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
@@ -32,6 +33,8 @@ import org.slf4j.Logger;
  * @param compressor compresses blocks; all peers must use the same algorithm
  * @param strategy creates the push strategy for blocks; if null, the settings select the strategy
  * @param logger receives the node's event log; if null, the logger is named after the node
+ * @param blockFormat reads the blocks of followed channels; if null, such a channel leaves its
+ *     configuration updates to the application, and passes on its blocks unchanged
  */
 public record NodePorts(
     Comm comm,
@@ -43,7 +46,8 @@ public record NodePorts(
     GossipMetrics metrics,
     Compressor compressor,
     @Nullable StrategyProvider strategy,
-    @Nullable Logger logger) {
+    @Nullable Logger logger,
+    @Nullable BlockFormat blockFormat) {
 
   /** The ports that {@link #wrap} accepts. */
   private static final List<Class<?>> WRAPPABLE =
@@ -67,13 +71,23 @@ public record NodePorts(
       ChannelConfigurations channels,
       TlsTrust tls,
       GossipMetrics metrics) {
-    this(comm, codec, crypto, advisor, channels, tls, metrics, new Deflate(), null, null);
+    this(comm, codec, crypto, advisor, channels, tls, metrics, new Deflate(), null, null, null);
   }
 
   /** Returns a copy with another listener. */
   public NodePorts withMetrics(GossipMetrics other) {
     return new NodePorts(
-        comm, codec, crypto, advisor, channels, tls, other, compressor, strategy, logger);
+        comm,
+        codec,
+        crypto,
+        advisor,
+        channels,
+        tls,
+        other,
+        compressor,
+        strategy,
+        logger,
+        blockFormat);
   }
 
   /** Returns a copy with another compressor. */
@@ -84,13 +98,39 @@ public record NodePorts(
   /** Returns a copy with a push strategy that overrides the one in the settings. */
   public NodePorts withStrategy(StrategyProvider other) {
     return new NodePorts(
-        comm, codec, crypto, advisor, channels, tls, metrics, compressor, other, logger);
+        comm,
+        codec,
+        crypto,
+        advisor,
+        channels,
+        tls,
+        metrics,
+        compressor,
+        other,
+        logger,
+        blockFormat);
   }
 
   /** Returns a copy whose event log goes to the given logger. */
   public NodePorts withLogger(Logger other) {
     return new NodePorts(
-        comm, codec, crypto, advisor, channels, tls, metrics, compressor, strategy, other);
+        comm,
+        codec,
+        crypto,
+        advisor,
+        channels,
+        tls,
+        metrics,
+        compressor,
+        strategy,
+        other,
+        blockFormat);
+  }
+
+  /** Returns a copy with which followed channels read their blocks in the given format. */
+  public NodePorts withBlockFormat(BlockFormat other) {
+    return new NodePorts(
+        comm, codec, crypto, advisor, channels, tls, metrics, compressor, strategy, logger, other);
   }
 
   /**
@@ -132,7 +172,8 @@ public record NodePorts(
           ports.metrics,
           wrapped(Compressor.class, ports.compressor),
           ports.strategy,
-          ports.logger);
+          ports.logger,
+          ports.blockFormat);
     }
 
     private <P> P wrapped(Class<P> type, P adapter) {

@@ -13,13 +13,14 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Passes a followed channel's stored blocks to its consumer. One thread at a time uses it. */
 record ConsumerFeed(
     StoreTarget store,
     Follower follower,
     EventLoop loop,
-    Optional<BlockFormat> format,
+    @Nullable BlockFormat format,
     BlockConsumer consumer,
     GapPolicy gaps,
     CallWatch watch) {
@@ -61,7 +62,7 @@ record ConsumerFeed(
       return skipTo(number, endOfHole(number));
     }
     consumer.accept(
-        number, format.map(known -> known.withoutValidityFlags(block.get())).orElse(block.get()));
+        number, format == null ? block.get() : format.withoutValidityFlags(block.get()));
     return number + 1;
   }
 

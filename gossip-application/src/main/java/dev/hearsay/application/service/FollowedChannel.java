@@ -74,7 +74,12 @@ final class FollowedChannel implements ChannelLog {
     MessageCryptoService crypto = node.ports.crypto();
     this.configurations =
         new StoreConfigurations(
-            gossip, node.ports.codec(), crypto, shared.pool(), request.config());
+            gossip,
+            node.ports.codec(),
+            node.ports.blockFormat(),
+            crypto,
+            shared.pool(),
+            request.config());
     RetriedStep writing = new RetriedStep(() -> "write to the store", scope, this::retry);
     RetriedStep saving = new RetriedStep(() -> "write to the store", scope, this::retry);
     RetriedStep checking = new RetriedStep(() -> "check the next block", scope, this::retry);
@@ -100,7 +105,7 @@ final class FollowedChannel implements ChannelLog {
             store,
             follower,
             loop,
-            node.ports.codec().blockFormat(),
+            node.ports.blockFormat(),
             request.consumer(),
             request.gaps(),
             new CallWatch(shared.timeout(), loop::now));

@@ -60,6 +60,7 @@ public final class StoreConfigurations {
   public StoreConfigurations(
       ChannelGossip node,
       MessageCodec codec,
+      @Nullable BlockFormat blockFormat,
       MessageCryptoService crypto,
       ConfigurationPool pool,
       ChannelConfig joined) {
@@ -69,7 +70,8 @@ public final class StoreConfigurations {
     this.blocks = new BlockJudge(node, crypto);
     this.config = joined.withBlock(Bytes.EMPTY);
     this.sequence = joined.sequence();
-    Optional<BlockFormat> format = codec.blockFormat().filter(_ -> !joined.block().isEmpty());
+    Optional<BlockFormat> format =
+        Optional.ofNullable(blockFormat).filter(_ -> !joined.block().isEmpty());
     this.joinNumber = format.flatMap(known -> known.numberOf(joined.block())).orElse(0L);
     if (format.isPresent() && crypto.ledgerCrypto().isPresent()) {
       var active = new ActiveConfiguration(format.get(), pool, joinNumber, joined.block(), config);

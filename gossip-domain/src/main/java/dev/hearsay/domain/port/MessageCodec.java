@@ -55,12 +55,4 @@ public interface MessageCodec {
    * cannot read one. Never throws.
    */
   Optional<Long> configSequenceOf(Bytes block);
-
-  /**
-   * Returns the parser for this codec's blocks. Without one, a followed channel leaves its
-   * configuration updates to the application, and passes on its blocks unchanged.
-   */
-  default Optional<BlockFormat> blockFormat() {
-    return Optional.empty();
-  }
 }

@@ -16,6 +16,7 @@ import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.LoopPorts.SchedulerFactory;
 import dev.hearsay.application.service.NodeInbox;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
@@ -27,6 +28,7 @@ import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.wire.ProtobufCodec;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +66,7 @@ public final class NodePortsModule extends AbstractModule {
     logger(binder());
     wrappers(binder());
     OptionalBinder.newOptionalBinder(binder(), StrategyProvider.class);
+    OptionalBinder.newOptionalBinder(binder(), BlockFormat.class);
     bind(MessageCodec.class).toInstance(new ProtobufCodec());
     bind(Compressor.class).toInstance(new Deflate());
     bind(SchedulerFactory.class).toInstance(NodeInbox::timers);
@@ -97,7 +100,8 @@ public final class NodePortsModule extends AbstractModule {
       GossipMetrics metrics,
       Compressor compressor,
       Optional<StrategyProvider> strategy,
-      @ForNode Optional<Logger> logger) {
+      @ForNode Optional<Logger> logger,
+      Optional<BlockFormat> blockFormat) {
     return new NodePorts(
         comm,
         codec,
@@ -108,7 +112,8 @@ public final class NodePortsModule extends AbstractModule {
         metrics,
         compressor,
         strategy.orElse(null),
-        logger.orElse(null));
+        logger.orElse(null),
+        blockFormat.orElseGet(FabricBlockFormat::new));
   }
 
   @Provides

@@ -7,7 +7,6 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCodec;
 import java.util.Optional;
 
@@ -52,11 +51,6 @@ public class ForwardingCodec implements MessageCodec {
   @Override
   public Bytes encodeEnvelope(Envelope envelope) {
     return codec.encodeEnvelope(envelope);
-  }
-
-  @Override
-  public Optional<BlockFormat> blockFormat() {
-    return codec.blockFormat();
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.testkit.crypto.KeylessBlock;
 import java.util.Map;
@@ -105,11 +104,6 @@ final class SharedDecoding implements MessageCodec {
   @Override
   public Bytes encodeEnvelope(Envelope envelope) {
     return codec.encodeEnvelope(envelope);
-  }
-
-  @Override
-  public Optional<BlockFormat> blockFormat() {
-    return codec.blockFormat();
   }
 
   /** Also reads the blocks of simulated orderers. */

@@ -242,7 +242,8 @@ public final class SimulatedNode {
             this::emitted,
             new ZeroRunCompressor(),
             strategies,
-            /* logger= */ null);
+            /* logger= */ null,
+            /* blockFormat= */ null);
     GossipNode created = new GossipNode(settings, self, ports, environment, clock.now());
     created.readBlocksFrom(this::ledgerOf);
     return created;

@@ -11,6 +11,7 @@ import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreTarget;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -51,6 +52,7 @@ final class FollowedMember implements SimulationListener {
         new StoreConfigurations(
             gossip,
             new KeylessBlockCodec(simulation.codec()),
+            new KeylessBlockFormat(),
             node.crypto(),
             new ConfigurationPool(),
             config);

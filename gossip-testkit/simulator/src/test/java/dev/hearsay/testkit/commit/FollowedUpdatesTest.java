@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.hearsay.application.acceptance.RunningNodes;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.ChannelLog;
 import dev.hearsay.application.service.GapPolicy;
@@ -27,6 +28,7 @@ import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
+import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,8 +62,14 @@ final class FollowedUpdatesTest {
         .node(name)
         .org(org)
         .settings(settings)
-        .ports(ports -> ports.wrap(MessageCodec.class, KeylessBlockCodec::new))
+        .ports(FollowedUpdatesTest::readingKeylessBlocks)
         .start();
+  }
+
+  private static NodePorts readingKeylessBlocks(NodePorts ports) {
+    return ports
+        .wrap(MessageCodec.class, KeylessBlockCodec::new)
+        .withBlockFormat(new KeylessBlockFormat());
   }
 
   private GossipService start(String name) {
@@ -199,7 +207,7 @@ final class FollowedUpdatesTest {
     return nodes
         .node(name)
         .settings(RunningNodes.FAST)
-        .ports(ports -> ports.wrap(MessageCodec.class, KeylessBlockCodec::new))
+        .ports(FollowedUpdatesTest::readingKeylessBlocks)
         .crypto(crypto ->
             new ForwardingCryptoService(crypto) {
               @Override

@@ -18,11 +18,6 @@ final class KeylessBlockCodec extends ForwardingCodec {
   }
 
   @Override
-  public Optional<BlockFormat> blockFormat() {
-    return Optional.of(FORMAT);
-  }
-
-  @Override
   public long lastConfigurationOf(Bytes block) {
     return FORMAT.summarize(block).map(BlockSummary::lastConfiguration).orElse(0L);
   }

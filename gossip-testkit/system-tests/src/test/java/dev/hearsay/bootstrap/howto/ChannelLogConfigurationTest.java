@@ -161,14 +161,13 @@ class ChannelLogConfigurationTest {
   }
 
   @Test
-  void gapWithAConfigurationIsNotSkipped() {
-    ChannelStore store = new InMemoryChannelStore();
-    store.append(3, chain.get(2));
-    ChannelLog holder =
-        start("a", "Org1MSP", 0).follow(config, store, (n, block) -> {}, GapPolicy.startAt(3));
+  void gapWithAConfigurationIsNotSkipped() throws Exception {
+    // A followed channel would withhold block 3, because it has not judged block 2.
+    GossipService holder = start("a", "Org1MSP", 0);
+    Await.result(holder.joinChan(config), TIMEOUT);
     ChannelLog log = read(start("b", "Org1MSP", 1), GapPolicy.skip(missed -> received.add(-1L)));
 
-    holder.publish(3, chain.get(2));
+    Await.result(holder.gossipBlock(CHANNEL, 3, chain.get(2)), TIMEOUT);
 
     assertWaits(log, "block 2");
     assertThat(received).isEmpty();

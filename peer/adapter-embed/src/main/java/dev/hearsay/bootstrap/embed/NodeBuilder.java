@@ -644,13 +644,14 @@ public final class NodeBuilder {
   private NodePorts ports(TransportAdapter links, CryptoAdapter crypto, GossipMetrics listener) {
     NodePorts ports =
         new NodePorts(
-            links.comm(),
-            new ProtobufCodec(),
-            crypto.service(),
-            crypto.advisor(),
-            crypto.channels(),
-            links.trust(),
-            listener);
+                links.comm(),
+                new ProtobufCodec(),
+                crypto.service(),
+                crypto.advisor(),
+                crypto.channels(),
+                links.trust(),
+                listener)
+            .withBlockFormat(FORMAT);
     for (NodePorts.Wrapper<?> wrapper : wrappers) {
       ports = wrapper.apply(ports);
     }
