@@ -9,9 +9,8 @@ import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.LedgerCrypto;
-import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The configuration that is in effect after the last block of a ledger. The next configuration is
@@ -59,14 +58,13 @@ public final class ActiveConfiguration {
    * Validates the configuration in the next block. Returns empty if the block contains no
    * configuration, or if its configuration is outdated.
    */
-  Optional<ConfigDecision> validate(long next, Bytes candidate, MessageCryptoService crypto) {
+  Optional<ConfigDecision> validate(
+      long next, Bytes candidate, Supplier<ConfigUpdateValidator> rules) {
     // Ordinary blocks must not pay for putting the configuration block together.
     if (!BlockNumbers.isBelow(number, next) || format.configTransaction(candidate).isEmpty()) {
       return Optional.empty();
     }
-    return new ConfigUpdateValidator(format, LedgerCrypto.of(crypto))
-        .validate(block.bytes(), candidate)
-        .map(this::share);
+    return rules.get().validate(block.bytes(), candidate).map(this::share);
   }
 
   private ConfigDecision share(ConfigDecision decision) {

@@ -4,6 +4,7 @@ package dev.hearsay.application.judge;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
@@ -72,7 +73,16 @@ public final class ConfigurationTracker {
 
   /** Validates the configuration in the next block, or returns empty if it has no new one. */
   public Optional<ConfigDecision> validate(long number, Bytes block) {
-    return active.validate(number, block, crypto);
+    return active.validate(
+        number, block, () -> new ConfigUpdateValidator(format, LedgerCrypto.of(crypto)));
+  }
+
+  /** Works like {@link #validate}, even if the application has joined with a later update. */
+  public Optional<ConfigDecision> validateUnderActive(long number, Bytes block) {
+    return active.validate(
+        number,
+        block,
+        () -> new ConfigUpdateValidator(format, LedgerCrypto.of(crypto)::signersUnder));
   }
 
   /**

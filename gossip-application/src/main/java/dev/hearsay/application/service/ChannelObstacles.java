@@ -83,13 +83,14 @@ final class ChannelObstacles {
     if (loop.blockedFor().compareTo(timeout) >= 0) {
       return Optional.of("the store has not returned, or the crypto adapter hangs");
     }
-    return steps.stream()
-        .flatMap(step -> step.failure().stream())
-        .map(Failure::reason)
-        .findFirst()
+    return Optional.ofNullable(exclusion)
+        .or(() ->
+            steps.stream()
+                .flatMap(step -> step.failure().stream())
+                .map(Failure::reason)
+                .findFirst())
         .or(this::hungConsumer)
         .or(() -> Optional.ofNullable(stop))
-        .or(() -> Optional.ofNullable(exclusion))
         .or(this::departure)
         .or(() -> configurations.undecided().map(ChannelObstacles::describe))
         .or(() -> Optional.ofNullable(missingBlock).filter(_ -> height == store.durableHeight()));

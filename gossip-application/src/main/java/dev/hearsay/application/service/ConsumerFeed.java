@@ -7,6 +7,7 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreTarget;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
@@ -15,19 +16,36 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Passes a followed channel's stored blocks to its consumer. One thread at a time uses it. */
+/**
+ * Passes a followed channel's stored blocks to its consumer. One thread at a time uses it.
+ *
+ * @param lastEarlyUpdate the last update below the policy's first block that was passed on, or 0
+ */
 record ConsumerFeed(
     StoreTarget store,
+    StoreConfigurations configurations,
     Follower follower,
     EventLoop loop,
     @Nullable BlockFormat format,
     BlockConsumer consumer,
     GapPolicy gaps,
-    CallWatch watch) {
+    CallWatch watch,
+    AtomicLong lastEarlyUpdate) {
 
   /** Returns whether {@link #passNext} has something to pass on. Confined to the loop. */
   boolean hasNext() {
-    return isBelow(store.position(), store.durableHeight()) || afterSkippableGap().isPresent();
+    return isBelow(store.position(), store.durableHeight())
+        || afterSkippableGap().isPresent()
+        || earlyUpdate().isPresent();
+  }
+
+  /** The consumer must decide about an update even if it has asked to start after that update. */
+  private Optional<Long> earlyUpdate() {
+    return configurations
+        .undecided()
+        .map(StoreConfigurations.Undecided::block)
+        .filter(number -> isBelow(lastEarlyUpdate.get(), number))
+        .filter(number -> isBelow(number, lower(gaps.first(), store.durableHeight())));
   }
 
   private Optional<Long> afterSkippableGap() {
@@ -42,9 +60,15 @@ record ConsumerFeed(
   boolean passNext() throws Exception {
     long number = store.position();
     boolean isStored = isBelow(number, store.durableHeight());
+    Optional<Long> update = earlyUpdate();
     watch.begin();
     long next;
     try {
+      if (update.isPresent()) {
+        var _ = pass(update.get());
+        lastEarlyUpdate.set(update.get());
+        return true;
+      }
       next = isStored ? passStored(number) : skipTo(number, endOfGap(number));
     } finally {
       watch.end();
@@ -57,13 +81,18 @@ record ConsumerFeed(
   }
 
   private long passStored(long number) throws Exception {
+    return pass(number) ? number + 1 : skipTo(number, endOfHole(number));
+  }
+
+  /** Passes on a block, or returns false if the store lacks it. */
+  private boolean pass(long number) throws Exception {
     Optional<Bytes> block = store.read(number);
     if (block.isEmpty()) {
-      return skipTo(number, endOfHole(number));
+      return false;
     }
     consumer.accept(
         number, format == null ? block.get() : format.withoutValidityFlags(block.get()));
-    return number + 1;
+    return true;
   }
 
   /** A store has a hole if the application has appended a later block itself. */

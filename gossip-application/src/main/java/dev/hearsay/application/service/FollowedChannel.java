@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,12 +104,14 @@ final class FollowedChannel implements ChannelLog {
     this.feed =
         new ConsumerFeed(
             store,
+            configurations,
             follower,
             loop,
             node.ports.blockFormat(),
             request.consumer(),
             request.gaps(),
-            new CallWatch(shared.timeout(), loop::now));
+            new CallWatch(shared.timeout(), loop::now),
+            new AtomicLong());
     this.consuming = new RetriedStep(this::describeConsuming, scope, this::consumeIfDue);
     this.admitting = new RetriedStep(() -> "check this node's certificate", scope, () -> {});
     this.obstacles =
@@ -165,13 +168,20 @@ final class FollowedChannel implements ChannelLog {
 
   /** Returns whether the channel has already accepted a later configuration. */
   boolean hasPassed(ChannelConfig config) {
-    return BlockNumbers.isBelow(config.sequence(), configurations.sequence());
+    return BlockNumbers.isBelow(config.sequence(), configurations.latest().sequence());
+  }
+
+  /** Joins with the latest configuration, if the application has made the node leave. */
+  CompletionStage<Void> rejoin() {
+    return node.isInOrJoining(channel) || !configurations.isMember()
+        ? CompletableFuture.completedStage(null)
+        : node.joinChan(configurations.latest());
   }
 
   /** Continues after a configuration has taken effect, whoever has passed it to the node. */
-  void configured(long sequence) {
+  void configured(ChannelConfig config) {
     scope.execute(() -> {
-      configurations.applied(sequence);
+      configurations.applied(config);
       follower.resume();
     });
   }

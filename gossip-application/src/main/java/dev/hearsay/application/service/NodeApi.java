@@ -237,14 +237,15 @@ abstract class NodeApi implements CommitService {
     }
     ChannelId channel = config.channel();
     // A consumer may pass on an update long after its channel has applied later ones.
-    if (followed.find(channel).filter(log -> log.hasPassed(config)).isPresent()) {
-      return CompletableFuture.completedStage(null);
+    Optional<FollowedChannel> ahead = followed.find(channel).filter(log -> log.hasPassed(config));
+    if (ahead.isPresent()) {
+      return ahead.get().rejoin();
     }
-    long sequence = config.sequence();
+    ChannelConfig withoutBlock = config.withBlock(Bytes.EMPTY);
     joining.merge(channel, 1, Integer::sum);
     return commands
-        .request(new Command.JoinChannel(config.withBlock(Bytes.EMPTY)), () -> joinEnded(channel))
-        .thenAccept(_ -> followed.find(channel).ifPresent(log -> log.configured(sequence)));
+        .request(new Command.JoinChannel(withoutBlock), () -> joinEnded(channel))
+        .thenAccept(_ -> followed.find(channel).ifPresent(log -> log.configured(withoutBlock)));
   }
 
   private void joinEnded(ChannelId channel) {

@@ -37,7 +37,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * A node that runs on its own thread and uses the shared threads of a {@link NodeRuntime} for slow
@@ -142,7 +141,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       Arguments.requirePresent("settings", settings);
       Arguments.requireComplete("self", self);
       Arguments.requirePresent("ports", ports);
-      Arguments.requireComplete("ports", withOptionalParts(ports));
+      requireAdapters(ports);
       Arguments.requirePresent("runtime", runtime);
       Arguments.requirePresent("maker", maker);
       Arguments.requireComplete("loop", loop);
@@ -496,11 +495,14 @@ public final class RunningNode extends NodeApi implements GossipService {
     return new Shutdown(closingSteps(), closing);
   }
 
-  /** Fills in the parts that may be null, so that only the required ones are checked. */
-  private static NodePorts withOptionalParts(NodePorts ports) {
-    return ports
-        .withStrategy(NodeSettings.defaults().push().strategyProvider())
-        .withLogger(NOPLogger.NOP_LOGGER);
+  private static void requireAdapters(NodePorts ports) {
+    Arguments.requirePresent("ports.codec", ports.codec());
+    Arguments.requirePresent("ports.crypto", ports.crypto());
+    Arguments.requirePresent("ports.advisor", ports.advisor());
+    Arguments.requirePresent("ports.channels", ports.channels());
+    Arguments.requirePresent("ports.tls", ports.tls());
+    Arguments.requirePresent("ports.metrics", ports.metrics());
+    Arguments.requirePresent("ports.compressor", ports.compressor());
   }
 
   private Closer closingSteps() {

@@ -10,6 +10,7 @@ import dev.hearsay.application.follower.CommitTarget.Preparation;
 import dev.hearsay.application.follower.CommitTarget.Ready;
 import dev.hearsay.application.judge.ActiveConfiguration;
 import dev.hearsay.application.judge.BlockJudge;
+import dev.hearsay.application.judge.CommitWarning;
 import dev.hearsay.application.judge.CommitWarningLog;
 import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.judge.ConfigurationTracker;
@@ -22,11 +23,16 @@ import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The configurations of a followed channel. The channel validates and applies updates as a full
@@ -35,18 +41,21 @@ import org.jspecify.annotations.Nullable;
  * noted otherwise.
  */
 public final class StoreConfigurations {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
   private final ChannelGossip node;
   private final MessageCodec codec;
   private final MessageCryptoService crypto;
   private final BlockJudge blocks;
   private final OwnCertificate certificate = new OwnCertificate();
   private final long joinNumber;
-  private ChannelConfig config;
+
+  /** The latest accepted configuration. */
+  private volatile ChannelConfig config;
 
   /** Null if the application decides about updates. */
   private volatile @Nullable UpdateJudge updates;
 
-  private volatile long sequence;
   private volatile @Nullable Undecided undecided;
 
   /**
@@ -69,7 +78,6 @@ public final class StoreConfigurations {
     this.crypto = crypto;
     this.blocks = new BlockJudge(node, crypto);
     this.config = joined.withBlock(Bytes.EMPTY);
-    this.sequence = joined.sequence();
     Optional<BlockFormat> format =
         Optional.ofNullable(blockFormat).filter(_ -> !joined.block().isEmpty());
     this.joinNumber = format.flatMap(known -> known.numberOf(joined.block())).orElse(0L);
@@ -89,24 +97,42 @@ public final class StoreConfigurations {
   ChannelConfig resume(ChannelStore store) {
     long latest = store.read(store.height() - 1).map(codec::lastConfigurationOf).orElse(0L);
     if (isBelow(joinNumber, latest)) {
-      long judged = updates == null ? sequence : revalidate(updates, store, latest);
+      List<CommitWarning> warnings = new ArrayList<>();
+      long judged = updates == null ? sequence() : revalidate(updates, store, latest, warnings);
       Optional<Long> stored = store.read(latest).flatMap(codec::configSequenceOf);
       if (stored.filter(number -> !isBelow(judged, number)).isEmpty()) {
-        undecided = new Undecided(latest, stored.orElse(sequence + 1), /* sharedBelow= */ 0);
+        undecided = new Undecided(latest, stored.orElse(sequence() + 1), /* sharedBelow= */ 0);
         close();
         updates = null;
+      } else {
+        warnings.forEach(new CommitWarningLog(node.channel()));
       }
     }
     return config;
   }
 
   /** Applies a store's valid updates, and returns the highest sequence number that it can judge. */
-  private long revalidate(UpdateJudge judge, ChannelStore store, long latest) {
+  private long revalidate(
+      UpdateJudge judge, ChannelStore store, long latest, List<CommitWarning> warnings) {
     ConfigurationTracker tracker = judge.configurations();
-    tracker.revalidate(latest, /* endOfHistory= */ 0, store, /* first= */ 1, judge.warnings());
+    BlockReader intact = number -> readIfIntact(store, number);
+    tracker.revalidate(latest, /* endOfHistory= */ 0, intact, /* first= */ 1, warnings::add);
     config = tracker.newest().config();
-    sequence = config.sequence();
-    return sequence + 1;
+    return sequence() + 1;
+  }
+
+  /** A damaged block counts as missing, so it holds up the channel only if it is an update. */
+  private Optional<Bytes> readIfIntact(ChannelStore store, long number) {
+    try {
+      return store.read(number);
+    } catch (RuntimeException damaged) {
+      LOG.warn(
+          "channel '{}': cannot read block {} from the store",
+          node.channel(),
+          Long.toUnsignedString(number),
+          damaged);
+      return Optional.empty();
+    }
   }
 
   // ---- The next block
@@ -121,16 +147,19 @@ public final class StoreConfigurations {
     if (judge == null) {
       codec
           .configSequenceOf(block)
-          .filter(next -> isBelow(joinNumber, number) && isBelow(sequence, next))
+          .filter(next -> isBelow(joinNumber, number) && isBelow(sequence(), next))
           .ifPresent(next -> await(new Undecided(number, next, number + 1)));
       return new Ready(append);
     }
     Optional<ChannelConfig> accepted =
-        judge.configurations().validate(number, block).flatMap(it -> judge.accepted(number, it));
+        judge
+            .configurations()
+            .validateUnderActive(number, block)
+            .flatMap(it -> judge.accepted(number, it));
     if (accepted.isEmpty()) {
       return new Ready(append);
     }
-    sequence = higher(sequence, accepted.get().sequence());
+    keepIfLatest(accepted.get());
     return new Pending(
         judge.apply(number, accepted.get(), /* onFailure= */ () -> {}),
         () -> {
@@ -145,7 +174,7 @@ public final class StoreConfigurations {
     if (judge == null) {
       return Optional.empty();
     }
-    Optional<ConfigDecision> decision = judge.configurations().validate(number, block);
+    Optional<ConfigDecision> decision = judge.configurations().validateUnderActive(number, block);
     if (decision.orElse(null) instanceof ConfigDecision.Refused(String reason)) {
       return Optional.of("its configuration is rejected: " + reason);
     }
@@ -164,10 +193,10 @@ public final class StoreConfigurations {
   Optional<Long> missingBefore(Bytes block, long height) {
     long named = codec.lastConfigurationOf(block);
     // Without a join block, only its sequence number shows that an update is history.
-    Optional<Long> own = codec.configSequenceOf(block).map(it -> higher(it, sequence + 1));
+    Optional<Long> own = codec.configSequenceOf(block).map(it -> higher(it, sequence() + 1));
     return Optional.of(named)
         .filter(_ ->
-            new SkippedConfigurations(higher(height - 1, joinNumber), sequence)
+            new SkippedConfigurations(higher(height - 1, joinNumber), sequence())
                 .existBefore(named, own))
         .map(_ -> own.isPresent() ? 0 : named);
   }
@@ -181,10 +210,18 @@ public final class StoreConfigurations {
   // ---- The application's decisions
 
   /** Records that a configuration has taken effect. */
-  public void applied(long appliedSequence) {
-    sequence = higher(sequence, appliedSequence);
+  public void applied(ChannelConfig applied) {
+    keepIfLatest(applied);
     blocks.requireReverification();
-    undecided().filter(update -> !isBelow(sequence, update.sequence())).ifPresent(_ -> await(null));
+    undecided()
+        .filter(update -> !isBelow(sequence(), update.sequence()))
+        .ifPresent(_ -> await(null));
+  }
+
+  private void keepIfLatest(ChannelConfig accepted) {
+    if (isBelow(sequence(), accepted.sequence())) {
+      config = accepted;
+    }
   }
 
   /** Continues without the update in a block, if the channel is waiting for it. */
@@ -225,9 +262,13 @@ public final class StoreConfigurations {
         || judge.configurations().isMember();
   }
 
-  /** Returns the sequence number of the latest accepted configuration. */
-  public long sequence() {
-    return sequence;
+  /** Returns the latest accepted configuration. */
+  public ChannelConfig latest() {
+    return config;
+  }
+
+  private long sequence() {
+    return config.sequence();
   }
 
   /** Returns the update that holds up the later blocks, if there is one. */

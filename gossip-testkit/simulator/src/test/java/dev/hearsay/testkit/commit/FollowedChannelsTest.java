@@ -203,7 +203,7 @@ final class FollowedChannelsTest {
     FollowedMember.Run run = member.run();
     network.supplier.command(new Command.UpdateLedgerHeight(CHANNEL, 5));
     member.node.command(new Command.JoinChannel(network.configBelow(2)));
-    run.configurations().applied(network.configBelow(2).sequence());
+    run.configurations().applied(network.configBelow(2));
     run.follower().resume();
     network.awaitHeight(member, 4);
 

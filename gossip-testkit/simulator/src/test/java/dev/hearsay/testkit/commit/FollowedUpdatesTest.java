@@ -33,6 +33,7 @@ import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -168,6 +169,87 @@ final class FollowedUpdatesTest {
 
     assertWaits(log, "an update has removed Org2MSP");
     assertThat(node.view().channel(CHANNEL)).isEmpty();
+  }
+
+  @Test
+  void joiningAgainWithAnOldConfigurationRestoresTheLatestOne() {
+    order(Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS);
+    GossipService node = start("a");
+    ChannelLog log = follow(node, 0);
+    log.publish(1, block(1));
+    done(node.leaveChan(CHANNEL));
+
+    done(node.joinChan(joinConfig(0)));
+
+    assertThat(configOf(node)).isEqualTo(joinConfig(1));
+    log.publish(2, block(2));
+  }
+
+  @Test
+  void consumerGetsAnUpdateBelowItsFirstBlockIfItMustDecideAboutIt() {
+    order(Kind.TRANSACTIONS, Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS);
+    GossipService node = start("b");
+    start("a").follow(joinConfig(0), storeWith(LongStream.of(1, 2, 3)), (_, _) -> {});
+    node.follow(
+        chain.joinBlock(0).config(),
+        new InMemoryChannelStore(),
+        (number, _) -> {
+          received.add(number);
+          done(node.joinChan(joinConfig(2)));
+        },
+        GapPolicy.startAt(3));
+    nodes.connectAll();
+
+    awaitUntil(() -> received.contains(3L));
+    assertThat(received).containsExactly(2L, 3L);
+  }
+
+  @Test
+  void damagedOrdinaryBlockDoesNotPreventARestart() {
+    order(Kind.TRANSACTIONS, Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS);
+    ChannelStore intact = storeWith(LongStream.of(1, 2, 3));
+    intact.savePosition(3);
+    GossipService node = start("a");
+
+    follow(node, 0, new DamagedStore(intact, 1), GapPolicy.waitForEveryBlock());
+
+    assertThat(configOf(node)).isEqualTo(joinConfig(2));
+    awaitUntil(() -> received.equals(List.of(3L)));
+  }
+
+  private record DamagedStore(ChannelStore intact, long damaged) implements ChannelStore {
+    @Override
+    public Optional<Bytes> read(long number) {
+      if (number == damaged) {
+        throw new IllegalStateException("the block is damaged");
+      }
+      return intact.read(number);
+    }
+
+    @Override
+    public long height() {
+      return intact.height();
+    }
+
+    @Override
+    public void append(long number, Bytes block) {
+      intact.append(number, block);
+    }
+
+    @Override
+    public void force() {
+      intact.force();
+    }
+
+    @Override
+    public long position() {
+      return intact.position();
+    }
+
+    @Override
+    public void savePosition(long number) {
+      intact.savePosition(number);
+    }
   }
 
   @Test
