@@ -24,9 +24,12 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.BlockContent;
@@ -37,6 +40,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -253,6 +258,36 @@ final class FollowedUpdatesTest {
   }
 
   @Test
+  void updateWaitsWhileTheCryptoAdapterCannotFindItsSigners() {
+    order(Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS);
+    AtomicBoolean isDown = new AtomicBoolean(true);
+    start("a").follow(joinConfig(0), storeWith(LongStream.of(1, 2)), (_, _) -> {});
+    GossipService node = startWith("b", crypto -> failingToFindSigners(crypto, isDown));
+    ChannelLog log = follow(node, 0);
+    nodes.connectAll();
+    assertWaits(log, "cannot check the next block");
+    assertThat(received).isEmpty();
+
+    isDown.set(false);
+
+    awaitUntil(() -> received.equals(List.of(1L, 2L)));
+    assertThat(configOf(node)).isEqualTo(joinConfig(1));
+  }
+
+  private static MessageCryptoService failingToFindSigners(
+      MessageCryptoService crypto, AtomicBoolean isDown) {
+    return new ForwardingCryptoService(crypto) {
+      @Override
+      public Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
+        if (isDown.get()) {
+          throw new IllegalStateException("the adapter is down");
+        }
+        return super.signersUnder(config, signatures);
+      }
+    };
+  }
+
+  @Test
   void writerDoesNotStoreTheUpdateThatRemovesItsOwnOrganization() {
     order(Kind.REMOVED_ORGANIZATION);
     ChannelLog log = follow(start("other", LAST_ORG, RunningNodes.FAST), 0);
@@ -285,12 +320,19 @@ final class FollowedUpdatesTest {
     awaitUntil(() -> received.equals(List.of(1L, 2L, 3L, 4L)) && copy.waiting().isEmpty());
   }
 
-  private RunningNode startRefusing(String name, Set<PeerIdentity> revoked) {
+  private RunningNode startWith(String name, UnaryOperator<MessageCryptoService> crypto) {
     return nodes
         .node(name)
         .settings(RunningNodes.FAST)
         .ports(FollowedUpdatesTest::readingKeylessBlocks)
-        .crypto(crypto ->
+        .crypto(crypto)
+        .start();
+  }
+
+  private RunningNode startRefusing(String name, Set<PeerIdentity> revoked) {
+    return startWith(
+        name,
+        crypto ->
             new ForwardingCryptoService(crypto) {
               @Override
               public boolean verifyByChannel(
@@ -298,8 +340,7 @@ final class FollowedUpdatesTest {
                 return !revoked.contains(author)
                     && super.verifyByChannel(channel, author, signature, message);
               }
-            })
-        .start();
+            });
   }
 
   @Test

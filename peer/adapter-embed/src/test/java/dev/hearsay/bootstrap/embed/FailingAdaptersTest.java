@@ -118,7 +118,10 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
     row.behavior().check(this);
   }
 
-  /** A node never calls {@code pkiIdOf}. The other exceptions only return a part of an adapter. */
+  /**
+   * A node never calls {@code pkiIdOf}. Only a followed channel calls {@code signersUnder}, which
+   * {@code FollowedUpdatesTest} covers. The other exceptions only return a part of an adapter.
+   */
   @Test
   void tableCoversThePorts() {
     Stream<String> untested =
@@ -135,7 +138,8 @@ final class FailingAdaptersTest extends FaultyNodeFixture {
             .filter(name -> TABLE.stream().noneMatch(row -> row.methods().getLast().equals(name)));
 
     assertThat(untested)
-        .containsExactlyInAnyOrder("pkiIdOf", "ledgerCrypto", "certificateDates", "resolver");
+        .containsExactlyInAnyOrder(
+            "pkiIdOf", "signersUnder", "ledgerCrypto", "certificateDates", "resolver");
   }
 
   // ---- The node recovers
