@@ -21,7 +21,7 @@ final class LatestRejectionTest {
   private static final BlockSettings SETTINGS =
       BlockFixture.settings(new BlockSettings.Checks(LIMIT, 100, 3, 1_000_000), 0, 1_000);
 
-  private enum Route {
+  enum Route {
     PUSH,
     PULL,
     RANGE

@@ -219,7 +219,8 @@ final class PeerVerdictTest {
     assertThat(Networks.rejections(sender)).contains(Rejection.LANE_FULL);
 
     decide(Verdict.READER);
-    simulation.runUntil(() -> blocksAt(suspect).size() == 12, Duration.ofMinutes(1)).orElseThrow();
+    assertThat(simulation.runUntil(() -> blocksAt(suspect).size() == 12, Duration.ofMinutes(1)))
+        .isPresent();
     assertThat(blocksAt(suspect))
         .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 12).boxed().toList());
   }

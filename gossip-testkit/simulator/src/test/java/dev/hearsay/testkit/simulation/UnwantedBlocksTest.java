@@ -34,7 +34,6 @@ class UnwantedBlocksTest {
 
   private static final long MILLION = 1_000_000;
   private static final Bytes UNVERIFIABLE = Bytes.utf8("signed by a removed orderer");
-  private static final LongPredicate ALL = _ -> true;
 
   /** Allows one gap at a time to be skipped, once a block after that gap has arrived. */
   private static final class Application implements SimulationListener {
@@ -106,7 +105,7 @@ class UnwantedBlocksTest {
   void deniedBlocksAreSkippedAfterEarlierBlocksHaveArrived(int peers, boolean foreign, long first) {
     LateJoiner late = new LateJoiner(first, peers, foreign);
     var _ = new Application(late, first, 0);
-    serve(late, 30, number -> number <= 10 || number > 20, ALL);
+    serve(late, 30, number -> number <= 10 || number > 20, _ -> true);
 
     late.await(20, () -> late.height > 30);
 
@@ -117,12 +116,12 @@ class UnwantedBlocksTest {
   void gapThatHoldsAWantedBlockIsAwaited() {
     LateJoiner late = new LateJoiner(1, 2, false);
     var _ = new Application(late, 15, 0);
-    serve(late, 30, number -> number <= 10 || number > 20, ALL);
+    serve(late, 30, number -> number <= 10 || number > 20, _ -> true);
     late.simulation.run(Duration.ofMinutes(1));
     assertThat(late.skipped).isEmpty();
     assertThat(supplyOf(late, 15).isDenied()).isTrue();
 
-    serve(late, 30, number -> number <= 10 || number >= 15, ALL);
+    serve(late, 30, number -> number <= 10 || number >= 15, _ -> true);
 
     late.await(70, () -> late.height > 30);
     assertThat(late.skipped).containsExactly(new BlockRange(11, 15));
@@ -148,7 +147,7 @@ class UnwantedBlocksTest {
     for (long joinBlock : new long[] {1, 2, 150, MILLION}) {
       LateJoiner late = new LateJoiner(joinBlock, peers, foreign);
       var _ = new Application(late, joinBlock + 5, joinBlock);
-      serve(late, joinBlock + 20, ALL, number -> number > joinBlock);
+      serve(late, joinBlock + 20, _ -> true, number -> number > joinBlock);
 
       late.await(15, () -> late.height > joinBlock + 20);
 
@@ -163,7 +162,7 @@ class UnwantedBlocksTest {
     for (long stretch : new long[] {1, 3, 11, 40}) {
       LateJoiner late = new LateJoiner(stretch, peers, foreign);
       var _ = new Application(late, MILLION + 1, MILLION);
-      serve(late, MILLION + 5, ALL, number -> number > MILLION || number / stretch % 2 == 0);
+      serve(late, MILLION + 5, _ -> true, number -> number > MILLION || number / stretch % 2 == 0);
 
       late.await(15, () -> late.height > MILLION + 5);
     }
@@ -191,7 +190,7 @@ class UnwantedBlocksTest {
     LongStream.rangeClosed(1_498, 1_500)
         .forEach(number -> late.channel.publish(late.peers.getFirst(), number));
     late.await(5, () -> late.delivered.size() >= 2);
-    serve(late, 1_500, ALL, number -> number > lastUnverifiable);
+    serve(late, 1_500, _ -> true, number -> number > lastUnverifiable);
 
     late.await(15, () -> late.height > 1_001);
 
@@ -222,8 +221,8 @@ class UnwantedBlocksTest {
     for (int seed = 0; seed < 4; seed++) {
       LateJoiner late = new LateJoiner(seed, 2, true);
       var _ = new Application(late, 201, 200);
-      serve(late, late.peers.getFirst(), 210, ALL, _ -> false);
-      serve(late, late.peers.getLast(), 210, ALL, ALL);
+      serve(late, late.peers.getFirst(), 210, _ -> true, _ -> false);
+      serve(late, late.peers.getLast(), 210, _ -> true, _ -> true);
 
       late.await(20, () -> late.height > 210);
 
@@ -236,8 +235,8 @@ class UnwantedBlocksTest {
     for (int seed = 0; seed < 6; seed++) {
       LateJoiner late = new LateJoiner(seed, 2, true);
       var _ = new Application(late, 201, 200);
-      serve(late, late.peers.getFirst(), 210, ALL, _ -> false);
-      serve(late, late.peers.getLast(), 210, ALL, number -> number > 200);
+      serve(late, late.peers.getFirst(), 210, _ -> true, _ -> false);
+      serve(late, late.peers.getLast(), 210, _ -> true, number -> number > 200);
 
       late.await(20, () -> late.height > 210);
     }
@@ -249,7 +248,7 @@ class UnwantedBlocksTest {
       long first, long joinBlock, long inspected) {
     LateJoiner late = new LateJoiner(first, 2, false);
     var _ = new Application(late, first, joinBlock);
-    serve(late, 200, ALL, number -> number > 120);
+    serve(late, 200, _ -> true, number -> number > 120);
     late.channel.publish(late.peers.getFirst(), 200);
 
     late.simulation.run(Duration.ofMinutes(1));
@@ -271,7 +270,7 @@ class UnwantedBlocksTest {
             .getFirst()
             .discardOutbound(
                 sent -> late.simulation.decode(sent).content() instanceof RemoteStateResponse);
-    serve(late, 30, number -> number > 20, ALL);
+    serve(late, 30, number -> number > 20, _ -> true);
     late.simulation.run(Duration.ofSeconds(30));
     assertThat(supplyOf(late, 1).isDenied()).as("one peer is silent").isFalse();
 

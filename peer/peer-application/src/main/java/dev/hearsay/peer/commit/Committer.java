@@ -139,8 +139,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     this.gaps = new GapRules(join, storage, format, configurations, tip);
     continueFromLedger();
     this.proof =
-        new ConfigurationProof(
-            start, joinNumber, storage, blocks, configurations, tip.namedConfig());
+        new ConfigurationProof(start, joinNumber, storage, configurations, tip.namedConfig());
   }
 
   // ---- Resuming after a restart

@@ -20,7 +20,6 @@ final class ConfigurationProof {
   private final JoinBlock joinBlock;
   private final long joinNumber;
   private final ChannelStorage storage;
-  private final StoredBlocks blocks;
   private final ConfigurationTracker configurations;
 
   /**
@@ -38,13 +37,11 @@ final class ConfigurationProof {
       JoinBlock joinBlock,
       long joinNumber,
       ChannelStorage storage,
-      StoredBlocks blocks,
       ConfigurationTracker configurations,
       long namedConfig) {
     this.joinBlock = joinBlock;
     this.joinNumber = joinNumber;
     this.storage = storage;
-    this.blocks = blocks;
     this.configurations = configurations;
     this.isUnproven =
         isBelow(joinNumber + 1, storage.verified().first())
