@@ -9,7 +9,7 @@ import java.util.Optional;
  * The rule that no channel skips a configuration. Each block names the latest configuration block,
  * so the first block after a gap shows whether the gap contains one.
  *
- * @param known the number of the latest configuration block that the channel has or needs no longer
+ * @param known the number of the latest configuration block that the channel has or does not need
  * @param sequence the sequence number of the configuration in effect
  */
 public record SkippedConfigurations(long known, long sequence) {

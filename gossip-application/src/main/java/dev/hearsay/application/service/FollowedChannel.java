@@ -178,7 +178,7 @@ final class FollowedChannel implements ChannelLog {
         : node.joinChan(configurations.latest());
   }
 
-  /** Continues after a configuration has taken effect, whoever has passed it to the node. */
+  /** Continues after the channel or the application has put a configuration into effect. */
   void configured(ChannelConfig config) {
     scope.execute(() -> {
       configurations.applied(config);
