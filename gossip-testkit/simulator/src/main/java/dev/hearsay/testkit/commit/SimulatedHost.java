@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Randomness;
-import dev.hearsay.peer.history.BatchMemory;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -362,6 +362,7 @@ enum Bug {
             "peer.commit.",
             "peer.delivery.",
             "peer.history.",
+            "application.fetch.",
             "application.follower.",
             "application.judge.",
             "domain.configupdate.",

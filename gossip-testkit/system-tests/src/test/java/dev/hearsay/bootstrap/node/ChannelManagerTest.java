@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.ServiceGossip;
@@ -27,7 +28,6 @@ import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.peer.history.BatchMemory;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.wire.msp.FabricMSPConfig;
 import dev.hearsay.wire.msp.MSPConfig;

@@ -4,6 +4,7 @@ package dev.hearsay.peer.delivery;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.fetch.FetchedBlockVerifier;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.node.Input.Command;

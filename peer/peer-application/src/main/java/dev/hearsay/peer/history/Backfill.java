@@ -5,6 +5,9 @@ package dev.hearsay.peer.history;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
+import dev.hearsay.application.fetch.BatchFetcher;
+import dev.hearsay.application.fetch.BatchResult;
+import dev.hearsay.application.fetch.FetchTarget;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.Bytes;
@@ -122,7 +125,10 @@ public final class Backfill implements FetchTarget {
     turns.ifPresent(permits ->
         fetcher =
             new BatchFetcher(
-                this, sources.inOrder(sources::peersAbove, usesOrderers), permits, ports));
+                this,
+                sources.inOrder(sources::peersAbove, usesOrderers),
+                permits,
+                ports.forFetching()));
     if (fetcher != null) {
       disk.useFetcher();
     }

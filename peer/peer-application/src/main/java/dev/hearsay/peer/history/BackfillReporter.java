@@ -4,6 +4,7 @@ package dev.hearsay.peer.history;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.fetch.BatchResult;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.time.Now;

@@ -6,6 +6,12 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.base.ReorderBuffer.Item;
+import dev.hearsay.application.fetch.BatchFetcher;
+import dev.hearsay.application.fetch.BatchResult;
+import dev.hearsay.application.fetch.BatchResult.Outcome;
+import dev.hearsay.application.fetch.FetchTarget;
+import dev.hearsay.application.fetch.FetchedBlockVerifier;
+import dev.hearsay.application.fetch.PeerSource;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.judge.OwnCertificate;
@@ -19,8 +25,6 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.peer.delivery.FetchedBlockVerifier;
-import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +120,10 @@ public final class CatchUp implements FetchTarget {
     this.verifier = new FetchedBlockVerifier(ports.gossip().channel(), ports.crypto(), follower);
     this.fetcher =
         new BatchFetcher(
-            this, sources.inOrder(this::peers, this::usesOrderers), new Semaphore(1), ports);
+            this,
+            sources.inOrder(this::peers, this::usesOrderers),
+            new Semaphore(1),
+            ports.forFetching());
   }
 
   /** Starts watching the ledger. */

@@ -3,6 +3,8 @@
 package dev.hearsay.peer.history;
 
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.fetch.BatchMemory;
+import dev.hearsay.application.fetch.FetchPorts;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -24,6 +26,10 @@ public record HistoryPorts(
     DeliveryClientSettings delivery,
     Supplier<OrdererClient> orderers,
     BatchMemory memory) {
+
+  FetchPorts forFetching() {
+    return new FetchPorts(loop, gossip, memory);
+  }
 
   Now now() {
     return loop.now();

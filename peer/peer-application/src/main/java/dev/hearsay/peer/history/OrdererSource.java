@@ -2,6 +2,12 @@
 package dev.hearsay.peer.history;
 
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.fetch.Batch;
+import dev.hearsay.application.fetch.BatchResult;
+import dev.hearsay.application.fetch.BatchResult.Outcome;
+import dev.hearsay.application.fetch.BatchSize;
+import dev.hearsay.application.fetch.BlockSource;
+import dev.hearsay.application.fetch.FetchTarget;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.event.DeliveryEnd;
@@ -14,7 +20,6 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
-import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +61,7 @@ final class OrdererSource implements BlockSource {
     this.ports = ports;
     this.loop = ports.loop();
     this.orderers = orderers;
-    this.size = new BatchSize(MAX_BYTES, ports);
+    this.size = new BatchSize(MAX_BYTES, ports.forFetching());
     this.selector = new OrdererSelector(ports.delivery().timeouts(), ports.loop().randomness());
   }
 

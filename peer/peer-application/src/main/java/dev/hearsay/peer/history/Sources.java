@@ -4,6 +4,8 @@ package dev.hearsay.peer.history;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.fetch.BlockSource;
+import dev.hearsay.application.fetch.PeerSource;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.OrderingService;
@@ -32,9 +34,10 @@ record Sources(ChannelLedger ledger, HistoryPorts ports) {
    */
   List<BlockSource> inOrder(LongFunction<List<NetworkMember>> peers, BooleanSupplier usesOrderers) {
     return List.of(
-        new PeerSource(ports, number -> inOrgs(peers.apply(number), this::isLocal)),
+        new PeerSource(ports.forFetching(), number -> inOrgs(peers.apply(number), this::isLocal)),
         new OrdererSource(ports, () -> orderers(usesOrderers.getAsBoolean())),
-        new PeerSource(ports, number -> inOrgs(peers.apply(number), org -> !isLocal(org))));
+        new PeerSource(
+            ports.forFetching(), number -> inOrgs(peers.apply(number), org -> !isLocal(org))));
   }
 
   private OrderingService orderers(boolean usesOrderers) {

@@ -11,13 +11,9 @@
  *       does not admit the node, or when it has stalled.
  * </ul>
  *
- * <p>Both are a {@code FetchTarget}. A {@code BatchFetcher} supplies a target with one {@code
- * Batch} at a time, from a {@code PeerSource} or an {@code OrdererSource}. None of these classes
- * has a thread or a clock of its own, so the simulator runs them.
- *
- * <p>A fetcher that has no useful source retries at least once a minute. A batch that outgrows its
- * {@code BatchMemory} is dropped, and the next batch is a single block. Two channels backfill at a
- * time, not counting those whose source has been silent for three seconds.
+ * <p>Both are a {@link dev.hearsay.application.fetch.FetchTarget}, whose blocks come from peers or
+ * an {@code OrdererSource}. Two channels backfill at a time, not counting those whose source has
+ * been silent for three seconds.
  */
 @InternalApi
 @NullMarked

@@ -4,6 +4,7 @@ package dev.hearsay.peer.startup;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
@@ -19,7 +20,6 @@ import dev.hearsay.peer.channel.ChannelManager.ChannelInfo;
 import dev.hearsay.peer.channel.LedgerPublisher;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.delivery.SharedOrdererClient;
-import dev.hearsay.peer.history.BatchMemory;
 import dev.hearsay.peer.participation.ChannelHost;
 import java.util.Comparator;
 import java.util.List;

@@ -4,6 +4,7 @@ package dev.hearsay.peer.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.peer.channel.ChannelLifecycle;

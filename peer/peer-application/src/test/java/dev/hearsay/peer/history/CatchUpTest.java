@@ -3,6 +3,7 @@ package dev.hearsay.peer.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.peer.channel.ChannelLifecycle;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 /**
  * The result of one attempt to fetch blocks.
@@ -8,17 +8,17 @@ package dev.hearsay.peer.history;
  * @param source the peer or orderer that was asked, or empty if none could be asked
  * @param problem the reason why the source was of no use, or empty if it was
  */
-record BatchResult(String source, Outcome outcome, String problem) {
+public record BatchResult(String source, Outcome outcome, String problem) {
 
   /** The result before the first attempt. */
-  static final BatchResult NONE = new BatchResult("", Outcome.USEFUL, "");
+  public static final BatchResult NONE = new BatchResult("", Outcome.USEFUL, "");
 
   /** The result if there is no source, or if every source is paused after a failure. */
-  static final BatchResult NO_SOURCE =
+  public static final BatchResult NO_SOURCE =
       new BatchResult("", Outcome.UNAVAILABLE, "no peer or orderer can be asked");
 
   /** What an attempt reveals about the block that is needed next. */
-  enum Outcome {
+  public enum Outcome {
     /** The source had the block. */
     USEFUL,
     /** The source has responded that it does not have the block. */
@@ -32,7 +32,7 @@ record BatchResult(String source, Outcome outcome, String problem) {
     UNAVAILABLE
   }
 
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return outcome != Outcome.USEFUL;
   }
 }

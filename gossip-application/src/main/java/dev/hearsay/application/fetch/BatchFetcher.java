@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
  * blocks. The fetcher stays with a source for as long as that source is useful, and then moves on
  * to the next source. It never gives up, and stops only when its scope is closed.
  */
-final class BatchFetcher {
+public final class BatchFetcher {
 
   /** How often to look for a source, or for a turn, while there is none. */
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -28,7 +28,7 @@ final class BatchFetcher {
   private final List<BlockSource> preferred;
   private final List<BlockSource> sources;
   private final Semaphore turns;
-  private final HistoryPorts ports;
+  private final FetchPorts ports;
   private long resetNanos;
   private boolean isActive;
   private boolean hasTurn;
@@ -40,7 +40,8 @@ final class BatchFetcher {
    * @param turns the permits that limit how many fetchers receive a batch at a time. A fetcher
    *     gives up its turn when its source falls silent
    */
-  BatchFetcher(FetchTarget target, List<BlockSource> sources, Semaphore turns, HistoryPorts ports) {
+  public BatchFetcher(
+      FetchTarget target, List<BlockSource> sources, Semaphore turns, FetchPorts ports) {
     this.target = target;
     this.preferred = List.copyOf(sources);
     this.sources = new ArrayList<>(sources);
@@ -51,7 +52,7 @@ final class BatchFetcher {
   }
 
   /** Starts fetching if the target needs blocks and the fetcher is idle. */
-  void wake() {
+  public void wake() {
     if (!isActive) {
       proceed();
     }

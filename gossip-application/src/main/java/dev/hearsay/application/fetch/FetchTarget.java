@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /** A ledger that needs consecutive blocks, in one direction. Block numbers are unsigned. */
-interface FetchTarget {
+public interface FetchTarget {
 
   /** Returns whether blocks are needed. Called before each batch. */
   boolean prepare();

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.domain.InternalApi;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -10,7 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * reserves half of what is free, until the batch is finished. Idle channels therefore use nothing,
  * busy channels converge on equal shares, and a stuck batch makes no other batch wait. Thread-safe.
  */
-@InternalApi
 public final class BatchMemory {
   private final AtomicLong freeBytes;
 
@@ -19,7 +17,7 @@ public final class BatchMemory {
   }
 
   /** Returns an empty reservation, which is released when the scope closes at the latest. */
-  Reservation reservationIn(LoopScope scope) {
+  public Reservation reservationIn(LoopScope scope) {
     Reservation reservation = new Reservation();
     scope.onClose(reservation::release);
     return reservation;
@@ -30,17 +28,17 @@ public final class BatchMemory {
   }
 
   /** The memory for one batch at a time. Confined to the loop of its scope. */
-  final class Reservation {
+  public final class Reservation {
     private long bytes;
 
     /** Reserves memory for the next batch, and returns the number of bytes. */
-    long renew() {
+    public long renew() {
       release();
       bytes = shareOf(freeBytes.getAndUpdate(free -> free - shareOf(free)));
       return bytes;
     }
 
-    void release() {
+    public void release() {
       freeBytes.addAndGet(bytes);
       bytes = 0;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
@@ -11,18 +11,18 @@ import java.time.Duration;
  * room for blocks that are larger than expected. A fixed size would be either slow for small blocks
  * or too much for large ones. See {@code RecoveryScenario.BACKFILL}.
  */
-final class BatchSize {
+public final class BatchSize {
 
   private static final int GROWTH = 4;
   private static final int MAX_BLOCKS = 4_096;
 
   private final long maxBytes;
-  private final HistoryPorts ports;
+  private final FetchPorts ports;
   private final BatchMemory.Reservation memory;
   private long blocks = 1;
   private long blockBytes = 1;
 
-  BatchSize(long maxBytes, HistoryPorts ports) {
+  public BatchSize(long maxBytes, FetchPorts ports) {
     this.maxBytes = maxBytes;
     this.ports = ports;
     this.memory = ports.memory().reservationIn(ports.loop());
@@ -32,14 +32,14 @@ final class BatchSize {
    * Returns the next batch, which has at least one block, and reserves its memory until {@link
    * #release} is called. A single block waits for no other block, so it needs no reservation.
    */
-  Batch reserve(FetchTarget target, long maxBlocks, String source) {
+  public Batch reserve(FetchTarget target, long maxBlocks, String source) {
     long bytes = blocks == 1 ? 0 : memory.renew();
     blocks = Math.clamp(Math.min(maxBytes, bytes / 2) / blockBytes, 1, blocks);
     return new Batch(
-        target, target.range(Math.min(blocks, maxBlocks)), bytes, source, ports.metrics());
+        target, target.range(Math.min(blocks, maxBlocks)), bytes, source, ports.gossip().metrics());
   }
 
-  void release() {
+  public void release() {
     memory.release();
   }
 
@@ -48,11 +48,11 @@ final class BatchSize {
    * ignored the size would abandon large batches that are still arriving. See {@code
    * RecoveryScenario.BACKFILL_WITHOUT_PROGRESS}.
    */
-  Duration timeFor(long count) {
+  public Duration timeFor(long count) {
     return SlowLink.timeFor(count * blockBytes);
   }
 
-  void learn(Batch batch) {
+  public void learn(Batch batch) {
     blockBytes = batch.averageBytes() == 0 ? blockBytes : batch.averageBytes();
     blocks = batch.isComplete() ? Math.min(GROWTH * blocks, MAX_BLOCKS) : 1;
   }

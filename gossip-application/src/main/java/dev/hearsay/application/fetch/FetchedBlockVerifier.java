@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.peer.delivery;
+package dev.hearsay.application.fetch;
 
 import dev.hearsay.application.follower.Follower;
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.LedgerCrypto;
@@ -13,7 +12,6 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.util.Optional;
 
 /** Verifies the blocks that a node fetches outside of gossip, from orderers or from peers. */
-@InternalApi
 public final class FetchedBlockVerifier {
 
   private final ChannelId channel;
@@ -57,7 +55,7 @@ public final class FetchedBlockVerifier {
    * Returns whether the header is signed by the orderers and extends the ledger's hash chain. An
    * orderer may send the whole block instead, which a crypto adapter need not accept as a header.
    */
-  boolean isHeaderOfNext(long number, Bytes header) {
+  public boolean isHeaderOfNext(long number, Bytes header) {
     return continuesLedger(number, crypto.linkOf(header))
         && (LedgerCrypto.of(crypto).verifyHeader(channel, number, header)
                 instanceof BlockVerdict.Valid

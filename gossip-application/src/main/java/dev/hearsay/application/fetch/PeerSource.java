@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.fetch.BatchResult.Outcome;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.transfer.TransferPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * one, so that the large blocks do not have to be fetched again. A request does not time out while
  * the peer may be sending the response.
  */
-final class PeerSource implements BlockSource {
+public final class PeerSource implements BlockSource {
 
   /**
    * The size limit of a batch. New blocks from the same peer share a connection with the batch, so
@@ -40,7 +40,7 @@ final class PeerSource implements BlockSource {
 
   private static final int MAX_REQUESTS = 8;
 
-  private final HistoryPorts ports;
+  private final FetchPorts ports;
   private final LoopScope loop;
   private final LongFunction<List<NetworkMember>> candidates;
   private final BatchSize size;
@@ -55,7 +55,7 @@ final class PeerSource implements BlockSource {
    *
    * @param candidates returns the peers that may have the block with a given number
    */
-  PeerSource(HistoryPorts ports, LongFunction<List<NetworkMember>> candidates) {
+  public PeerSource(FetchPorts ports, LongFunction<List<NetworkMember>> candidates) {
     this.ports = ports;
     this.loop = ports.loop();
     this.candidates = candidates;
@@ -69,7 +69,7 @@ final class PeerSource implements BlockSource {
     return chosen.isPresent();
   }
 
-  static String nameOf(NetworkMember peer) {
+  public static String nameOf(NetworkMember peer) {
     return "peer " + peer.preferredEndpoint();
   }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A group of peers or orderers from which batches of blocks can be fetched. */
-interface BlockSource {
+public interface BlockSource {
   /** How long a source may send nothing before it counts as silent. */
   Duration SILENCE = Duration.ofSeconds(3);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer.history;
+package dev.hearsay.application.fetch;
 
+import dev.hearsay.application.fetch.BatchResult.Outcome;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -8,7 +9,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.peer.history.BatchResult.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +20,10 @@ import java.util.OptionalLong;
  * is the opposite of the order in which they can be backfilled. A batch therefore holds each block
  * until its {@link FetchTarget} needs it.
  */
-final class Batch {
+public final class Batch {
 
   /** The memory limit if the heap is large. */
-  static final long MAX_BYTES = 16 << 20;
+  public static final long MAX_BYTES = 16 << 20;
 
   private final FetchTarget target;
   private final BlockRange range;
@@ -54,12 +54,12 @@ final class Batch {
     this.room = maxBytes;
   }
 
-  BlockRange range() {
+  public BlockRange range() {
     return range;
   }
 
   /** Adds the blocks of one response, and passes all blocks that are now in order to the target. */
-  void add(List<Payload> blocks) {
+  public void add(List<Payload> blocks) {
     for (Payload next : blocks) {
       if (!contains(next.number())) {
         reject(Rejection.UNEXPECTED_ELEMENT, next.number(), "it was not requested");
@@ -130,12 +130,12 @@ final class Batch {
   }
 
   /** Returns whether further blocks would be of no use. */
-  boolean isOver() {
+  public boolean isOver() {
     OptionalLong next = target.next();
     return isAbandoned || isRejected() || next.isEmpty() || !contains(next.getAsLong());
   }
 
-  boolean isRejected() {
+  public boolean isRejected() {
     return !rejection.isEmpty();
   }
 
@@ -145,7 +145,7 @@ final class Batch {
   }
 
   /** Returns whether the source has sent a block that was needed, and no invalid block. */
-  boolean isUseful() {
+  public boolean isUseful() {
     return !isRejected() && (stored > 0 || isOver());
   }
 
@@ -160,7 +160,7 @@ final class Batch {
    * @param failure the outcome if the source has not sent the block that is needed next
    * @param reason the explanation to give in that case
    */
-  BatchResult finish(Outcome failure, String reason) {
+  public BatchResult finish(Outcome failure, String reason) {
     maxBytes = 0; // Late responses have no memory reserved for them.
     room = 0;
     waiting.clear();
