@@ -593,6 +593,11 @@ public final class Follower {
     return !requests.isEmpty();
   }
 
+  /** Returns whether the next block has arrived, but has not been appended yet. */
+  public boolean hasNext() {
+    return buffer.hasNext();
+  }
+
   /** Returns whether later blocks are waiting for the next block. */
   public boolean hasGap() {
     return buffer.size() > 0;

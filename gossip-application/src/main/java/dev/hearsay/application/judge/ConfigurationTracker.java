@@ -7,7 +7,6 @@ import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.LedgerCrypto;
@@ -33,6 +32,7 @@ import java.util.function.Consumer;
 public final class ConfigurationTracker {
 
   private final BlockFormat format;
+  private final boolean mayLeave;
   private MessageCryptoService crypto;
 
   /** The newest known configuration. Nodes join the channel with this configuration. */
@@ -46,9 +46,20 @@ public final class ConfigurationTracker {
 
   private volatile boolean isMember;
 
+  /**
+   * Starts with the join block's configuration.
+   *
+   * @param mayLeave whether the node leaves the channel while its organization is removed. A node
+   *     without orderers must stay, because it would lose all contact with the other organizations.
+   *     It then always counts as a member here
+   */
   public ConfigurationTracker(
-      BlockFormat format, MessageCryptoService crypto, ActiveConfiguration joined) {
+      BlockFormat format,
+      MessageCryptoService crypto,
+      ActiveConfiguration joined,
+      boolean mayLeave) {
     this.format = format;
+    this.mayLeave = mayLeave;
     this.crypto = crypto;
     this.newest = joined;
     this.active = joined;
@@ -245,7 +256,6 @@ public final class ConfigurationTracker {
   }
 
   public boolean isMember(ChannelConfig config) {
-    OrgId org = crypto.self().org();
-    return config.applicationOrgs().stream().anyMatch(member -> member.org().equals(org));
+    return !mayLeave || config.hasMember(crypto.self().org());
   }
 }

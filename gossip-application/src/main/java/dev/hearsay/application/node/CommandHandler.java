@@ -90,7 +90,8 @@ final class CommandHandler {
 
   private void dispatch(long ticket, Command.InChannel command, Now now) {
     switch (command) {
-      case Command.JoinChannel(var config) -> join.begin(ticket, config);
+      case Command.JoinChannel(var config, var mayBeRemoved) ->
+          join.begin(ticket, config, mayBeRemoved);
       case Command.LeaveChannel(var channel) -> leave.begin(ticket, channel, now);
       case Command.Gossip message -> publish.gossip(ticket, message, now);
       case Command.Send message -> send.toPeers(ticket, message, now);

@@ -229,8 +229,19 @@ public sealed interface Input {
      */
     record Suspect(List<PkiId> cleared) implements Immediate {}
 
-    /** Joins a channel, or updates its configuration if the given one is newer. */
-    record JoinChannel(ChannelConfig config) implements InChannel {
+    /**
+     * Joins a channel, or updates its configuration if the given one is newer.
+     *
+     * @param mayBeRemoved whether the configuration may omit the local organization. The node then
+     *     stays in contact with the members, who accept it once an update adds the organization
+     */
+    record JoinChannel(ChannelConfig config, boolean mayBeRemoved) implements InChannel {
+
+      /** Creates a command whose configuration must list the local organization. */
+      public JoinChannel(ChannelConfig config) {
+        this(config, /* mayBeRemoved= */ false);
+      }
+
       @Override
       public ChannelId channel() {
         return config.channel();

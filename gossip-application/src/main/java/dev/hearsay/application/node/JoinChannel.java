@@ -65,8 +65,11 @@ final class JoinChannel {
   }
 
   /** Checks that the node may join, and passes the configuration to the adapters. */
-  void begin(long ticket, ChannelConfig config) {
-    Optional<String> error = channels.validate(config, reserved.size());
+  void begin(long ticket, ChannelConfig config, boolean mayBeRemoved) {
+    Optional<String> error =
+        channels
+            .validate(config, reserved.size())
+            .or(() -> channels.validateMembership(config).filter(_ -> !mayBeRemoved));
     if (error.isPresent()) {
       reject(ticket, config, error.get());
       return;

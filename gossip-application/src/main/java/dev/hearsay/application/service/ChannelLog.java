@@ -42,8 +42,8 @@ public interface ChannelLog extends AutoCloseable {
    *     configuration update in it, or if it is larger than this node's limit for gossip
    * @throws ForkedBlockException if the block does not continue the store's chain, or the store has
    *     another block with this number
-   * @throws IllegalStateException if an earlier block is missing, an update awaits a decision, or
-   *     the log has stopped or is closed
+   * @throws IllegalStateException if an earlier block is missing, an update awaits a decision or
+   *     has removed this node's organization, or the log has stopped or is closed
    */
   void publish(long number, Bytes block);
 

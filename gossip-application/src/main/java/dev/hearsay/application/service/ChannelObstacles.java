@@ -20,7 +20,6 @@ import dev.hearsay.domain.channel.BlockSupply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +35,7 @@ final class ChannelObstacles {
           + " get another certificate, or an update that admits this one";
 
   private final ChannelGossip node;
-  private final BooleanSupplier isJoined;
-  private final ConsumerFeed feed;
+  private final CallWatch consumer;
   private final StoreTarget store;
   private final Follower follower;
   private final EventLoop loop;
@@ -61,17 +59,18 @@ final class ChannelObstacles {
    */
   ChannelObstacles(
       ChannelGossip node,
-      BooleanSupplier isJoined,
-      ConsumerFeed feed,
+      StoreTarget store,
+      Follower follower,
+      EventLoop loop,
       StoreConfigurations configurations,
+      CallWatch consumer,
       List<RetriedStep> steps,
       Duration timeout) {
     this.node = node;
-    this.isJoined = isJoined;
-    this.feed = feed;
-    this.store = feed.store();
-    this.follower = feed.follower();
-    this.loop = feed.loop();
+    this.consumer = consumer;
+    this.store = store;
+    this.follower = follower;
+    this.loop = loop;
     this.configurations = configurations;
     this.steps = steps;
     this.timeout = timeout;
@@ -97,12 +96,12 @@ final class ChannelObstacles {
   }
 
   private Optional<String> hungConsumer() {
-    return Optional.of("the consumer has not returned").filter(_ -> feed.watch().isOverdue());
+    return Optional.of("the consumer has not returned").filter(_ -> consumer.isOverdue());
   }
 
   private Optional<String> departure() {
     return Optional.of("the node has left the channel")
-        .filter(_ -> !isJoined.getAsBoolean() && configurations.isMember());
+        .filter(_ -> node.view().channel(node.channel()).isEmpty());
   }
 
   /** Logs once that the channel has excluded this node, and once that it has admitted it again. */
@@ -110,7 +109,7 @@ final class ChannelObstacles {
     String before = exclusion;
     if (!configurations.isMember()) {
       exclusion =
-          "an update has removed %s from the channel; once another one admits it, follow the channel with that configuration block"
+          "an update has removed %s from the channel; the channel resumes once another update adds it"
               .formatted(node.view().org());
     } else {
       exclusion = configurations.acceptsCertificate() ? null : NO_READER;
@@ -144,7 +143,7 @@ final class ChannelObstacles {
       nextBlock.begin();
     }
     steps.forEach(step -> step.failure().ifPresent(it -> warn(step, it.reason(), it.cause())));
-    hungConsumer().ifPresent(reason -> warn(feed.watch(), reason, null));
+    hungConsumer().ifPresent(reason -> warn(consumer, reason, null));
     // An application normally decides within moments after its consumer has had the update.
     configurations
         .undecided()

@@ -16,21 +16,38 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes a followed channel's stored blocks to its consumer. One thread at a time uses it.
- *
- * @param lastEarlyUpdate the last update below the policy's first block that was passed on, or 0
- */
-record ConsumerFeed(
-    StoreTarget store,
-    StoreConfigurations configurations,
-    Follower follower,
-    EventLoop loop,
-    @Nullable BlockFormat format,
-    BlockConsumer consumer,
-    GapPolicy gaps,
-    CallWatch watch,
-    AtomicLong lastEarlyUpdate) {
+/** Passes a followed channel's stored blocks to its consumer. One thread at a time uses it. */
+final class ConsumerFeed {
+  private final StoreTarget store;
+  private final StoreConfigurations configurations;
+  private final Follower follower;
+  private final EventLoop loop;
+  private final @Nullable BlockFormat format;
+  private final BlockConsumer consumer;
+  private final GapPolicy gaps;
+  private final CallWatch watch;
+
+  /** The last update below the policy's first block that was passed on, or 0. */
+  private volatile long lastEarlyUpdate;
+
+  /** Creates a feed that reports each call of the application to {@code watch}. */
+  ConsumerFeed(
+      StoreTarget store,
+      StoreConfigurations configurations,
+      Follower follower,
+      @Nullable BlockFormat format,
+      FollowedChannel.Request request,
+      CallWatch watch,
+      EventLoop loop) {
+    this.store = store;
+    this.configurations = configurations;
+    this.follower = follower;
+    this.loop = loop;
+    this.format = format;
+    this.consumer = request.consumer();
+    this.gaps = request.gaps();
+    this.watch = watch;
+  }
 
   /** Returns whether {@link #passNext} has something to pass on. Confined to the loop. */
   boolean hasNext() {
@@ -44,7 +61,7 @@ record ConsumerFeed(
     return configurations
         .undecided()
         .map(StoreConfigurations.Undecided::block)
-        .filter(number -> isBelow(lastEarlyUpdate.get(), number))
+        .filter(number -> isBelow(lastEarlyUpdate, number))
         .filter(number -> isBelow(number, lower(gaps.first(), store.durableHeight())));
   }
 
@@ -66,7 +83,7 @@ record ConsumerFeed(
     try {
       if (update.isPresent()) {
         var _ = pass(update.get());
-        lastEarlyUpdate.set(update.get());
+        lastEarlyUpdate = update.get();
         return true;
       }
       next = isStored ? passStored(number) : skipTo(number, endOfGap(number));

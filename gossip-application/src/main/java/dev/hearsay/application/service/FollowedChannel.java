@@ -1,45 +1,62 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.eventloop.LoopScope;
-import dev.hearsay.application.eventloop.ThreadLoop;
+import dev.hearsay.application.fetch.BatchFetcher;
+import dev.hearsay.application.fetch.BatchMemory;
+import dev.hearsay.application.fetch.FetchPorts;
+import dev.hearsay.application.fetch.NextBlocks;
+import dev.hearsay.application.fetch.PeerSource;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.follower.RefusedBlockException;
+import dev.hearsay.application.judge.ConfigurationPool;
+import dev.hearsay.application.judge.ConfigurationTracker;
 import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreTarget;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ChannelLog}. A {@link Follower} commits the blocks to the store on the channel's
- * loop, as it does for a peer's ledger. The consumer runs on another thread, so a consumer that is
- * slow or fails does not prevent the channel from storing and serving blocks.
+ * The state machines of a channel that the application follows. A {@link Follower} commits the
+ * blocks to the store on the channel's loop, as it does for a peer's ledger. The consumer runs on
+ * an executor, so a consumer that is slow or fails does not prevent the channel from storing and
+ * serving blocks.
+ *
+ * <p>This class has no thread or clock of its own, so the simulator runs it. {@code BlockingLog}
+ * adds the calls that wait. Thread-safe.
  */
-final class FollowedChannel implements ChannelLog {
+@InternalApi
+public final class FollowedChannel {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  private final NodeApi node;
-  private final ChannelId channel;
-  private final ChannelGossip gossip;
-  private final ThreadLoop loop;
+  private final ChannelGossip node;
+  private final EventLoop loop;
+  private final Shared shared;
+  private final ChannelConfig joinConfig;
 
   /** Outlives the follower's scope, because the consumer continues if the follower stops. */
   private final LoopScope scope;
@@ -52,41 +69,53 @@ final class FollowedChannel implements ChannelLog {
   private final RetriedStep consuming;
   private final RetriedStep admitting;
   private final ChannelObstacles obstacles;
-  private final CompletableFuture<Void> released = new CompletableFuture<>();
-  private final LastPush lastPush = new LastPush();
   private final AtomicBoolean isStopping = new AtomicBoolean();
-  private volatile boolean shouldLeave;
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-  /** Completes when the consumer's thread has ended, or has been abandoned. */
+  /** Completes when the consumer's task has ended, or has been abandoned. */
   private volatile CompletableFuture<Void> consumed = CompletableFuture.completedFuture(null);
 
   private volatile @Nullable Thread consumerThread;
+  private @Nullable BatchFetcher readmission;
 
   /** The arguments of {@link GossipService#follow}. */
-  record Request(
+  public record Request(
       ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps) {}
 
-  FollowedChannel(NodeApi node, FollowedChannels.Shared shared, Request request) {
+  /**
+   * What all followed channels of a node use.
+   *
+   * @param format reads the blocks, or is null if only the application can
+   * @param consumers runs the consumers
+   */
+  public record Shared(
+      MessageCodec codec,
+      @Nullable BlockFormat format,
+      MessageCryptoService crypto,
+      BlockSettings settings,
+      Executor consumers,
+      ConfigurationPool pool,
+      BatchMemory memory) {}
+
+  /** Creates a channel that does nothing until {@link #start} is called. */
+  public FollowedChannel(ChannelGossip node, EventLoop loop, Shared shared, Request request) {
+    ChannelId channel = node.channel();
+    MessageCryptoService crypto = shared.crypto();
+    Duration timeout = shared.settings().lossTimeout();
     this.node = node;
-    this.channel = request.config().channel();
-    this.gossip = new ServiceGossip(node, channel);
-    this.loop = new ThreadLoop("channel-" + channel, shared.threads());
+    this.loop = loop;
+    this.shared = shared;
+    this.joinConfig = request.config().withBlock(Bytes.EMPTY);
     this.scope = new LoopScope(loop, failure -> Follower.log(channel, failure));
-    MessageCryptoService crypto = node.ports.crypto();
     this.configurations =
         new StoreConfigurations(
-            gossip,
-            node.ports.codec(),
-            node.ports.blockFormat(),
-            crypto,
-            shared.pool(),
-            request.config());
+            node, shared.codec(), shared.format(), crypto, shared.pool(), request.config());
     RetriedStep writing = new RetriedStep(() -> "write to the store", scope, this::retry);
     RetriedStep saving = new RetriedStep(() -> "write to the store", scope, this::retry);
     RetriedStep checking = new RetriedStep(() -> "check the next block", scope, this::retry);
     this.store =
         new StoreTarget(
-            gossip,
+            node,
             request.store(),
             crypto,
             configurations,
@@ -97,47 +126,53 @@ final class FollowedChannel implements ChannelLog {
                 step -> writing.attempt(step::run),
                 step -> saving.attempt(step::run)),
             this::consumeIfDue);
-    this.follower = new Follower(store, gossip, loop, this::followerStopped);
+    this.follower = new Follower(store, node, loop, this::followerStopped);
+    int maxBytes = shared.settings().checks().maxBlockBytes();
     this.publisher =
-        new StorePublisher(
-            channel, store, configurations, follower, loop, crypto, shared.maxMessageBytes());
+        new StorePublisher(channel, store, configurations, follower, loop, crypto, maxBytes);
+    CallWatch calls = new CallWatch(timeout, loop::now);
     this.feed =
-        new ConsumerFeed(
-            store,
-            configurations,
-            follower,
-            loop,
-            node.ports.blockFormat(),
-            request.consumer(),
-            request.gaps(),
-            new CallWatch(shared.timeout(), loop::now),
-            new AtomicLong());
+        new ConsumerFeed(store, configurations, follower, shared.format(), request, calls, loop);
     this.consuming = new RetriedStep(this::describeConsuming, scope, this::consumeIfDue);
     this.admitting = new RetriedStep(() -> "check this node's certificate", scope, () -> {});
+    List<RetriedStep> steps = List.of(writing, saving, checking, consuming, admitting);
     this.obstacles =
-        new ChannelObstacles(
-            gossip,
-            () -> node.isInOrJoining(channel),
-            feed,
-            configurations,
-            List.of(writing, saving, checking, consuming, admitting),
-            shared.timeout());
+        new ChannelObstacles(node, store, follower, loop, configurations, calls, steps, timeout);
   }
 
   // ---- Storing
 
   /** Joins the channel with its latest accepted configuration, and starts the consumer. */
-  void start() {
-    try {
-      Await.uninterruptibly(
-          CompletableFuture.supplyAsync(() -> store.join(follower), loop::call)
-              .thenCompose(it -> it));
-      scope.execute(this::check);
-    } catch (RuntimeException | Error failure) {
-      stop();
-      Await.uninterruptibly(released);
-      throw failure;
-    }
+  public CompletionStage<Void> start() {
+    return CompletableFuture.supplyAsync(() -> store.join(follower), loop::call)
+        .thenCompose(joined -> joined)
+        .thenRun(() -> scope.execute(this::watch));
+  }
+
+  private void watch() {
+    String error =
+        "channel '" + node.channel() + "': stopped fetching missing blocks, and will retry";
+    follower.scope().keepRunning(error, own -> readmission = newReadmission(own));
+    check();
+  }
+
+  /**
+   * While the local organization is removed, gossip accepts no block from its nodes. A node that
+   * cannot reach other organizations must ask those nodes for the update that admits it again. It
+   * asks only while the store works, because nothing else limits the memory of these blocks.
+   */
+  private BatchFetcher newReadmission(LoopScope own) {
+    FetchPorts ports = new FetchPorts(own, node, shared.memory());
+    BooleanSupplier isNeeded = () -> !configurations.isMember() && store.isDurable();
+    return new BatchFetcher(
+        new NextBlocks(node.channel(), shared.crypto(), follower, isNeeded),
+        List.of(new PeerSource(ports, _ -> localPeers())),
+        new Semaphore(1),
+        ports);
+  }
+
+  private List<NetworkMember> localPeers() {
+    return node.view().alive().stream().filter(peer -> node.isLocal(peer.pkiId())).toList();
   }
 
   private void retry() {
@@ -150,11 +185,12 @@ final class FollowedChannel implements ChannelLog {
     // The node forgets the height and the limit if the application makes it leave and join.
     if (store.isDurable()
         && store.height() != 1
-        && node.view().channel(channel).filter(view -> view.ledgerHeight() == 1).isPresent()) {
+        && node.view().channel(node.channel()).filter(it -> it.ledgerHeight() == 1).isPresent()) {
       configurations.limitSharing();
-      gossip.ledgerGrew(store.height(), store.lastHash(), store.height());
+      node.ledgerGrew(store.height(), store.lastHash(), store.height());
     }
     consumeIfDue();
+    Optional.ofNullable(readmission).ifPresent(BatchFetcher::wake);
     var _ = admitting.attempt(obstacles::checkAdmission);
     obstacles.check();
   }
@@ -162,33 +198,41 @@ final class FollowedChannel implements ChannelLog {
   private void followerStopped(Optional<Throwable> failure) {
     failure
         .filter(cause -> !(cause instanceof RefusedBlockException))
-        .ifPresent(cause -> Follower.log(channel, cause));
+        .ifPresent(cause -> Follower.log(node.channel(), cause));
     failure.ifPresentOrElse(obstacles::stopped, this::stop);
+  }
+
+  // ---- The application's configurations
+
+  /**
+   * Returns whether a configuration is later than the one that the application has started with.
+   */
+  boolean isUpdate(ChannelConfig config) {
+    return ConfigurationTracker.isNewer(config, joinConfig);
   }
 
   /** Returns whether the channel has already accepted a later configuration. */
   boolean hasPassed(ChannelConfig config) {
-    return BlockNumbers.isBelow(config.sequence(), configurations.latest().sequence());
+    return ConfigurationTracker.isNewer(configurations.latest(), config);
   }
 
   /** Joins with the latest configuration, if the application has made the node leave. */
   CompletionStage<Void> rejoin() {
-    return node.isInOrJoining(channel) || !configurations.isMember()
+    return node.view().channel(node.channel()).isPresent()
         ? CompletableFuture.completedStage(null)
-        : node.joinChan(configurations.latest());
+        : node.join(configurations.latest());
   }
 
   /** Continues after the channel or the application has put a configuration into effect. */
-  void configured(ChannelConfig config) {
+  public void configured(ChannelConfig config) {
     scope.execute(() -> {
       configurations.applied(config);
       follower.resume();
     });
   }
 
-  @Override
+  /** See {@link ChannelLog#ignoreUpdate}. */
   public void ignoreUpdate(long number) {
-    requireOpen();
     scope.call(() -> {
       configurations.ignore(number);
       follower.resume();
@@ -200,7 +244,7 @@ final class FollowedChannel implements ChannelLog {
   private void consumeIfDue() {
     if (!isStopping.get() && consumed.isDone() && !consuming.isPaused() && feed.hasNext()) {
       CompletableFuture<Void> ended = new CompletableFuture<>();
-      node.consumers.execute(() -> consume(ended));
+      shared.consumers().execute(() -> consume(ended));
       consumed = ended;
     }
   }
@@ -228,83 +272,54 @@ final class FollowedChannel implements ChannelLog {
     return "pass block %s to the consumer".formatted(Long.toUnsignedString(store.position()));
   }
 
-  // ---- Publishing
-
-  @Override
-  public void publish(long number, Bytes block) {
-    Arguments.requirePresent("block", block);
-    requireOpen();
-    if (!node.isInOrJoining(channel)) {
-      throw new UnknownChannelException(channel);
-    }
-    // The store may run on this thread, and an interrupt would close a FileChannel.
-    boolean wasInterrupted = Thread.interrupted();
-    try {
-      publisher.verify(number, block);
-      lastPush.followWith(accepted ->
-          publisher.storeAndPush(number, block, () -> gossip.publish(number, block, accepted)));
-    } finally {
-      if (wasInterrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+  boolean isCalledByConsumer() {
+    return Thread.currentThread().equals(consumerThread);
   }
 
-  @Override
-  public void awaitCopies(int peers, Duration timeout)
-      throws InterruptedException, TimeoutException {
-    requireOpen();
-    Deadline start = Deadline.after(Duration.ZERO);
-    try {
-      lastPush.awaitVerdict(timeout); // Peers may have this height with another writer's block.
-      Duration remaining = timeout.plusNanos(start.remainingNanos());
-      Await.peersWithBlock(node, channel, height() - 1, peers, remaining);
-    } catch (UnknownChannelException left) {
-      requireOpen();
-      throw left;
-    }
+  // ---- State
+
+  /** Returns the means of storing the application's own blocks. */
+  public StorePublisher publisher() {
+    return publisher;
   }
 
-  private void requireOpen() {
-    if (isStopping.get()) {
-      throw new IllegalStateException("the log of channel '%s' is closed".formatted(channel));
-    }
-  }
-
-  @Override
+  /** See {@link ChannelLog#height}. */
   public long height() {
     return store.durableHeight();
   }
 
-  @Override
+  /** See {@link ChannelLog#waiting}. */
   public Optional<String> waiting() {
     return isStopping.get() ? Optional.of("the log is closed") : obstacles.current();
   }
 
   // ---- Stopping
 
-  /** Stops storing and consuming, without waiting for either. */
-  void stop() {
+  /** Stops storing and consuming, without waiting for either. The node stays in the channel. */
+  public void stop() {
     if (!isStopping.getAndSet(true)) {
-      // A closing node waits for the tasks of this pool, and thus for the consumer's position.
-      node.consumers.execute(() -> {
-        loop.call(follower::close);
-        var _ = consumed.thenRunAsync(this::finish, loop::call);
-      });
+      // A closing node waits for the tasks of this executor, and thus for the consumer's position.
+      shared.consumers().execute(this::finishAfterConsumer);
     }
   }
 
-  @Override
-  public void close() {
-    shouldLeave = true;
-    stop();
-    if (Thread.currentThread().equals(consumerThread)
-        || Deadline.after(EventListeners.CALLBACK_TIMEOUT).awaitDone(released)) {
-      return;
-    }
-    EventListeners.warnOfAbandonedCallback(EventListeners.CALLBACK_TIMEOUT);
-    var _ = consumed.completeAsync(() -> null, node.consumers); // The store may hang too.
-    Deadline.after(EventListeners.CALLBACK_TIMEOUT).awaitDone(released);
+  private void finishAfterConsumer() {
+    loop.call(follower::close);
+    var _ = consumed.thenRunAsync(this::finish, loop::call);
+  }
+
+  boolean isStopping() {
+    return isStopping.get();
+  }
+
+  /** Returns a stage that completes once the channel has stopped, and has saved the position. */
+  public CompletionStage<Void> stopped() {
+    return stopped;
+  }
+
+  /** Lets a stopping channel finish although its consumer has not returned. */
+  void abandonConsumer() {
+    var _ = consumed.completeAsync(() -> null, shared.consumers()); // The store may hang too.
   }
 
   private void finish() {
@@ -315,19 +330,11 @@ final class FollowedChannel implements ChannelLog {
     } catch (RuntimeException failure) {
       LOG.warn(
           "channel '{}': cannot save the consumer's position, so blocks may repeat after a restart",
-          channel,
+          node.channel(),
           CallbackFailure.printable(failure));
     } finally {
       configurations.close();
-      CompletionStage<Void> leaving =
-          shouldLeave ? gossip.leave() : CompletableFuture.completedStage(null);
-      var _ = leaving.whenComplete((_, _) -> release());
+      stopped.complete(null);
     }
-  }
-
-  private void release() {
-    node.ledgers.remove(channel);
-    node.followed.remove(channel);
-    released.complete(null);
   }
 }

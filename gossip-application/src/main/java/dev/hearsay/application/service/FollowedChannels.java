@@ -2,10 +2,12 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.eventloop.LoopThreads;
+import dev.hearsay.application.eventloop.ThreadLoop;
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.judge.ConfigurationPool;
+import dev.hearsay.application.service.FollowedChannel.Shared;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.id.ChannelId;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,49 +16,48 @@ import java.util.concurrent.ConcurrentHashMap;
 final class FollowedChannels {
   private final NodeApi node;
   private final Shared shared;
+  private final LoopThreads threads = new LoopThreads();
   private final Map<ChannelId, FollowedChannel> channels = new ConcurrentHashMap<>();
   private volatile boolean isStopped;
-
-  /**
-   * What all followed channels use.
-   *
-   * @param timeout how long a block or a call may take before its channel counts as waiting
-   * @param maxMessageBytes the size of the largest block message that the node accepts
-   */
-  record Shared(
-      LoopThreads threads, ConfigurationPool pool, Duration timeout, int maxMessageBytes) {}
 
   FollowedChannels(NodeApi node, BlockSettings settings) {
     this.node = node;
     this.shared =
         new Shared(
-            new LoopThreads(),
+            node.ports.codec(),
+            node.ports.blockFormat(),
+            node.ports.crypto(),
+            settings,
+            node.consumers,
             new ConfigurationPool(),
-            settings.lossTimeout(),
-            settings.checks().maxBlockBytes());
+            new BatchMemory(HeapLimits.ofThisProcess().batches()));
   }
 
   ChannelLog follow(FollowedChannel.Request request) {
     ChannelId name = request.config().channel();
-    FollowedChannel channel = new FollowedChannel(node, shared, request);
+    ThreadLoop loop = new ThreadLoop("channel-" + name, threads);
+    var channel = new FollowedChannel(new ServiceGossip(node, name), loop, shared, request);
     // A node never delivers a block twice, so a log that came after the join could miss blocks.
     if (node.isInOrJoining(name) || channels.putIfAbsent(name, channel) != null) {
       throw new IllegalStateException(
           "the node has already joined channel '%s'; call follow instead of joinChan, and only once"
               .formatted(name));
     }
-    channel.start();
+    BlockingLog log = new BlockingLog(node, name, channel);
+    log.start();
     if (isStopped) {
       channel.stop();
     }
-    return channel;
+    return log;
   }
 
   Optional<FollowedChannel> find(ChannelId name) {
     return Optional.ofNullable(channels.get(name));
   }
 
-  void remove(ChannelId name) {
+  /** Forgets a channel that has stopped. */
+  void release(ChannelId name) {
+    node.ledgers.remove(name);
     channels.remove(name);
   }
 
@@ -64,6 +65,6 @@ final class FollowedChannels {
   void stopAll() {
     isStopped = true;
     channels.values().forEach(FollowedChannel::stop);
-    shared.threads().release();
+    threads.release();
   }
 }

@@ -242,9 +242,10 @@ abstract class NodeApi implements CommitService {
       return ahead.get().rejoin();
     }
     ChannelConfig withoutBlock = config.withBlock(Bytes.EMPTY);
+    boolean mayBeRemoved = followed.find(channel).filter(log -> log.isUpdate(config)).isPresent();
     joining.merge(channel, 1, Integer::sum);
     return commands
-        .request(new Command.JoinChannel(withoutBlock), () -> joinEnded(channel))
+        .request(new Command.JoinChannel(withoutBlock, mayBeRemoved), () -> joinEnded(channel))
         .thenAccept(_ -> followed.find(channel).ifPresent(log -> log.configured(withoutBlock)));
   }
 

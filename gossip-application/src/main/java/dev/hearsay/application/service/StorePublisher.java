@@ -8,6 +8,7 @@ import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreTarget;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -16,7 +17,6 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * Stores the blocks that the application publishes in a followed channel. A block that the channel
@@ -25,7 +25,8 @@ import java.util.function.Supplier;
  *
  * @param maxMessageBytes the size of the largest block message that this node would accept
  */
-record StorePublisher(
+@InternalApi
+public record StorePublisher(
     ChannelId channel,
     StoreTarget store,
     StoreConfigurations configurations,
@@ -38,7 +39,7 @@ record StorePublisher(
   private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
 
   /** Checks what a peer would check on arrival. */
-  void verify(long number, Bytes block) {
+  public void verify(long number, Bytes block) {
     if (number == 0) {
       throw new IllegalArgumentException("block 0 is the join block; number your blocks from 1");
     }
@@ -56,26 +57,25 @@ record StorePublisher(
   }
 
   /**
-   * Stores a verified block, and then pushes it. Returns once the block is durable, and any
-   * configuration in it is in effect.
+   * Stores a verified block.
    *
-   * @return the stage of the push
+   * @param durable completes as soon as the block is durable, which is the moment to push it. The
+   *     node must get the block before the height, or it would not notice another writer's block
+   * @return a stage that completes after {@code durable}, once any configuration in the block is in
+   *     effect
    */
-  CompletionStage<Void> storeAndPush(
-      long number, Bytes block, Supplier<CompletionStage<Void>> push) {
+  public CompletionStage<Void> store(long number, Bytes block, CompletableFuture<Void> durable) {
     BlockLink link = crypto.linkOf(block);
-    CompletableFuture<Void> durable = new CompletableFuture<>();
-    // The node must get the block before the height, or it would not notice another writer's block.
-    CompletionStage<Void> pushed = durable.thenCompose(_ -> push.get());
-    Await.uninterruptibly(
-        CompletableFuture.supplyAsync(() -> begin(number, block, link, durable), loop::call)
-            .thenCompose(stage -> stage));
-    if (!durable.isDone()) {
-      Await.uninterruptibly(
-          CompletableFuture.runAsync(() -> requireStored(number, block, link), loop::call));
-      durable.complete(null);
-    }
-    return pushed;
+    Runnable finish =
+        () -> {
+          if (!durable.isDone()) {
+            requireStored(number, block, link);
+            durable.complete(null);
+          }
+        };
+    return CompletableFuture.supplyAsync(
+            () -> begin(number, block, link, durable).thenRun(finish), loop::call)
+        .thenCompose(stage -> stage);
   }
 
   /** Passes a new block to the follower, which completes {@code durable} if it stores this copy. */
@@ -103,6 +103,10 @@ record StorePublisher(
   }
 
   private void requireAcceptable(long number, Bytes block, BlockLink link) {
+    if (!configurations.isMember()) {
+      throw new IllegalStateException(
+          notPublished(number, "an update has removed this node's organization"));
+    }
     Optional<String> undecided = configurations.undecided().map(ChannelObstacles::describe);
     if (undecided.isPresent()) {
       throw new IllegalStateException(notPublished(number, undecided.get()));

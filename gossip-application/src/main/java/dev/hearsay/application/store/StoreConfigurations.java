@@ -83,7 +83,7 @@ public final class StoreConfigurations {
     this.joinNumber = format.flatMap(known -> known.numberOf(joined.block())).orElse(0L);
     if (format.isPresent() && crypto.ledgerCrypto().isPresent()) {
       var active = new ActiveConfiguration(format.get(), pool, joinNumber, joined.block(), config);
-      var tracker = new ConfigurationTracker(format.get(), crypto, active);
+      var tracker = new ConfigurationTracker(format.get(), crypto, active, /* mayLeave= */ false);
       updates = new UpdateJudge(tracker, blocks, node, new CommitWarningLog(node.channel()));
     }
   }
@@ -170,20 +170,12 @@ public final class StoreConfigurations {
 
   /** Returns why this node must not publish the update in the next block, if it has one. */
   public Optional<String> refusalOf(long number, Bytes block) {
-    UpdateJudge judge = updates;
-    if (judge == null) {
-      return Optional.empty();
-    }
-    Optional<ConfigDecision> decision = judge.configurations().validateUnderActive(number, block);
-    if (decision.orElse(null) instanceof ConfigDecision.Refused(String reason)) {
-      return Optional.of("its configuration is rejected: " + reason);
-    }
-    return decision
-        .flatMap(ConfigDecision::adopted)
-        .filter(next -> !judge.configurations().isMember(next))
-        .map(_ ->
-            "it removes this node's organization, so the node could not pass it on; publish it from"
-                + " another organization");
+    Optional<ConfigDecision> decision =
+        Optional.ofNullable(updates)
+            .flatMap(judge -> judge.configurations().validateUnderActive(number, block));
+    return decision.orElse(null) instanceof ConfigDecision.Refused(String reason)
+        ? Optional.of("its configuration is rejected: " + reason)
+        : Optional.empty();
   }
 
   /**
@@ -219,7 +211,7 @@ public final class StoreConfigurations {
   }
 
   private void keepIfLatest(ChannelConfig accepted) {
-    if (isBelow(sequence(), accepted.sequence())) {
+    if (ConfigurationTracker.isNewer(accepted, config)) {
       config = accepted;
     }
   }
@@ -254,12 +246,9 @@ public final class StoreConfigurations {
     return joinNumber;
   }
 
-  /** Returns false if an update that the channel has applied removes the local organization. */
+  /** Returns whether the latest accepted configuration lists the local organization. */
   public boolean isMember() {
-    UpdateJudge judge = updates;
-    return judge == null
-        || judge.configurations().activeNumber() == joinNumber
-        || judge.configurations().isMember();
+    return config.hasMember(node.view().org());
   }
 
   /** Returns the latest accepted configuration. */

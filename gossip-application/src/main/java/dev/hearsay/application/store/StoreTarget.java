@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
@@ -115,16 +114,12 @@ public final class StoreTarget implements CommitTarget {
   }
 
   /**
-   * Starts the follower, and has the node join with the latest accepted configuration, unless that
-   * excludes the local organization. The commands are sent together, so that the node knows the
-   * chain before a block arrives.
+   * Starts the follower, and has the node join with the latest accepted configuration. The commands
+   * are sent together, so that the node knows the chain before a block arrives.
    */
   public CompletionStage<Void> join(Follower follower) {
     store.force(); // The last run may have ended between an append and its force.
     ChannelConfig config = configurations.resume(store);
-    if (!configurations.isMember()) {
-      return CompletableFuture.completedStage(null);
-    }
     follower.start();
     node.serve(this);
     follower.requireBlocks();

@@ -93,8 +93,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   /**
    * Returns a one-line reason why a configuration would be rejected, or empty if it would be
    * accepted. A configuration is rejected if the channel name is invalid, if the configuration
-   * lists no organizations or omits the local organization, if its sequence number is lower than
-   * the current one, or if there are too many channels.
+   * lists no organizations, if its sequence number is lower than the current one, or if there are
+   * too many channels.
    */
   public Optional<String> validate(ChannelConfig config) {
     return validate(config, 0);
@@ -113,15 +113,18 @@ public final class ChannelState implements ChannelAudience.Lookup {
     if (config.applicationOrgs().isEmpty()) {
       return Optional.of("it has no application organization");
     }
-    OrgId own = node.self().org();
-    if (config.applicationOrgs().stream().noneMatch(member -> member.org().equals(own))) {
-      return Optional.of(own + " is not among its application organizations");
-    }
     return directory
         .find(config.channel())
         .map(
             known -> known.hasLeft() ? Optional.<String>empty() : olderThan(known.config(), config))
         .orElseGet(() -> noRoom(reserved));
+  }
+
+  /** Returns a one-line reason if a configuration omits the local organization. */
+  public Optional<String> validateMembership(ChannelConfig config) {
+    OrgId own = node.self().org();
+    return Optional.of(own + " is not among its application organizations")
+        .filter(_ -> !config.hasMember(own));
   }
 
   private static Optional<String> olderThan(ChannelConfig current, ChannelConfig config) {

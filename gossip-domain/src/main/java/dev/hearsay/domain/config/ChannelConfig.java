@@ -64,6 +64,11 @@ public record ChannelConfig(
     return new ChannelConfig(channel, sequence, applicationOrgs, ordererOrgs, rules, other);
   }
 
+  /** Returns whether an organization is one of the application organizations. */
+  public boolean hasMember(OrgId org) {
+    return applicationOrgs.stream().anyMatch(member -> member.org().equals(org));
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof ChannelConfig config && content().equals(config.content());

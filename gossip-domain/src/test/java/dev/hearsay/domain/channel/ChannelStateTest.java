@@ -57,7 +57,7 @@ final class ChannelStateTest {
   @Test
   void invalidConfigurationIsRejectedWithAReason() {
     assertThat(fixture.state.validate(config(1)).orElseThrow()).contains("no application org");
-    assertThat(fixture.state.validate(config(1, TestIdentities.ORG2)).orElseThrow())
+    assertThat(fixture.state.validateMembership(config(1, TestIdentities.ORG2)).orElseThrow())
         .contains("Org1");
     assertThat(
             fixture

@@ -124,7 +124,7 @@ public class SimulatedGossip implements ChannelGossip {
 
   @Override
   public CompletionStage<Void> join(ChannelConfig config) {
-    return execute(new Command.JoinChannel(config));
+    return execute(new Command.JoinChannel(config, /* mayBeRemoved= */ true));
   }
 
   @Override

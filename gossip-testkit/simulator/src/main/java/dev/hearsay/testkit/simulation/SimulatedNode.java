@@ -319,7 +319,7 @@ public final class SimulatedNode {
    */
   public long command(Input.Command command) {
     SimulatedProcess inputs = running().process();
-    if (command instanceof Input.Command.JoinChannel(ChannelConfig config)) {
+    if (command instanceof Input.Command.JoinChannel(ChannelConfig config, var _)) {
       configurations.put(config.channel(), config);
     }
     long ticket = ++lastTicket;

@@ -3,10 +3,8 @@ package dev.hearsay.testkit.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.application.node.Input.Command;
-import dev.hearsay.application.store.StoreConfigurations.Undecided;
-import dev.hearsay.application.store.StoreTarget.Needs;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -37,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class FollowedChannelsTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Needs EVERY_BLOCK = new Needs(0, 0);
+  private static final GapPolicy EVERY_BLOCK = GapPolicy.waitForEveryBlock();
   private static final List<Kind> HARMLESS =
       List.of(
           Kind.TRANSACTIONS,
@@ -74,10 +72,10 @@ final class FollowedChannelsTest {
       return join.config().withBlock(join.block());
     }
 
-    void start(FollowedMember member, ChannelConfig config, Needs needs) {
+    void start(FollowedMember member, ChannelConfig config, GapPolicy gaps) {
       member.node.start();
       simulation.bootstrap(member.node, supplier);
-      member.follow(config, needs);
+      member.follow(config, gaps);
     }
 
     void order(Kind... kinds) {
@@ -150,7 +148,7 @@ final class FollowedChannelsTest {
     for (FollowedMember member : network.members) {
       network.awaitHeight(member, height);
       assertThat(member.config()).isEqualTo(network.configBelow(height));
-      assertThat(member.failure).containsInstanceOf(RefusedBlockException.class);
+      assertThat(member.waiting()).contains("has a configuration that was rejected");
     }
   }
 
@@ -200,15 +198,11 @@ final class FollowedChannelsTest {
     network.start(member, withoutBlock, EVERY_BLOCK);
     network.awaitHeight(member, 2);
 
-    FollowedMember.Run run = member.run();
     network.supplier.command(new Command.UpdateLedgerHeight(CHANNEL, 5));
-    member.node.command(new Command.JoinChannel(network.configBelow(2)));
-    run.configurations().applied(network.configBelow(2));
-    run.follower().resume();
+    member.accept(network.configBelow(2));
     network.awaitHeight(member, 4);
 
-    run.configurations().ignore(3);
-    run.follower().resume();
+    member.run().channel().ignoreUpdate(3);
     network.awaitHeight(member, 5);
   }
 
@@ -220,10 +214,10 @@ final class FollowedChannelsTest {
     member.store.append(2, network.chain.block(2).orElseThrow());
     network.supply();
 
-    network.start(member, network.joinConfig(0), new Needs(2, 2));
+    network.start(member, network.joinConfig(0), GapPolicy.startAt(2));
 
     network.awaitHeight(member, 3);
-    assertThat(member.run().configurations().undecided().map(Undecided::block)).contains(2L);
+    assertThat(member.waiting()).contains("ignoreUpdate(2)");
   }
 
   @Test
@@ -250,7 +244,7 @@ final class FollowedChannelsTest {
     network.order(Kind.ORDERER_CHANGE, Kind.TRANSACTIONS, Kind.TRANSACTIONS);
     network.supply();
 
-    network.start(member, network.joinConfig(count), new Needs(count + 1, count + 1));
+    network.start(member, network.joinConfig(count), GapPolicy.startAt(count + 1));
 
     network.awaitHeight(member, count + 3);
     assertThat(network.simulation.elapsed()).isLessThan(Duration.ofSeconds(90));

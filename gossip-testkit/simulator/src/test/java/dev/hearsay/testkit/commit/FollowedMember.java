@@ -3,40 +3,43 @@ package dev.hearsay.testkit.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.judge.ConfigurationPool;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.application.service.FollowedChannel;
+import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.InMemoryChannelStore;
-import dev.hearsay.application.store.StoreConfigurations;
-import dev.hearsay.application.store.StoreTarget;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A node that follows a channel with the production classes, and a store that outlives it. */
 final class FollowedMember implements SimulationListener {
   final SimulatedNode node;
   final ChannelStore store = new InMemoryChannelStore();
+
+  /** The numbers of the blocks that the consumer has had, in all runs. */
+  final List<Long> consumed = new ArrayList<>();
+
   boolean isStoreFailing;
-  Optional<Throwable> failure = Optional.empty();
 
   private final Simulation simulation;
   private @Nullable Run run;
 
   /** The state machines of one process. */
-  record Run(
-      SimulatedGossip gossip,
-      StoreConfigurations configurations,
-      StoreTarget target,
-      Follower follower) {}
+  record Run(SimulatedGossip gossip, FollowedChannel channel) {}
 
   FollowedMember(Simulation simulation, SimulatedNode node) {
     this.simulation = simulation;
@@ -45,48 +48,52 @@ final class FollowedMember implements SimulationListener {
   }
 
   /** Follows a channel in the node's current process. */
-  void follow(ChannelConfig config, StoreTarget.Needs needs) {
+  void follow(ChannelConfig config, GapPolicy gaps) {
     SimulatedLoop loop = new SimulatedLoop(simulation, node, "commits", 100);
+    SimulatedLoop consumers = new SimulatedLoop(simulation, node, "consumers", 100);
     var gossip = new SimulatedGossip(simulation, node, config.channel(), loop);
-    var configurations =
-        new StoreConfigurations(
-            gossip,
+    var shared =
+        new FollowedChannel.Shared(
             new KeylessBlockCodec(simulation.codec()),
             new KeylessBlockFormat(),
             node.crypto(),
+            simulation.settings().node().channels().blocks(),
+            consumers::execute,
             new ConfigurationPool(),
-            config);
-    Predicate<Runnable> always =
-        step -> {
-          step.run();
-          return true;
-        };
-    Predicate<Runnable> unlessFailing =
-        step -> {
-          if (isStoreFailing) {
-            loop.after(Duration.ofSeconds(1), () -> run().follower().resume());
-          }
-          return !isStoreFailing && always.test(step);
-        };
-    var attempts = new StoreTarget.Attempts(always, unlessFailing, always);
-    var target =
-        new StoreTarget(
-            gossip,
-            store,
-            node.crypto(),
-            configurations,
-            config.block(),
-            needs,
-            attempts,
-            () -> {});
-    Follower follower = new Follower(target, gossip, loop, cause -> failure = cause);
-    run = new Run(gossip, configurations, target, follower);
-    failure = Optional.empty();
-    var _ = target.join(follower);
+            new BatchMemory(Long.MAX_VALUE));
+    var request =
+        new FollowedChannel.Request(
+            config, new FailingStore(), (number, _) -> consumed.add(number), gaps);
+    run = new Run(gossip, new FollowedChannel(gossip, loop, shared, request));
+    var _ = run.channel().start();
   }
 
   Run run() {
     return Objects.requireNonNull(run);
+  }
+
+  /** Stores and pushes a block, as {@code ChannelLog.publish} does. */
+  CompletionStage<Void> publish(long number, Bytes block) {
+    Run current = run();
+    current.channel().publisher().verify(number, block);
+    CompletableFuture<Void> durable = new CompletableFuture<>();
+    var _ = durable.thenCompose(_ -> current.gossip().publish(number, block));
+    return current.channel().publisher().store(number, block, durable);
+  }
+
+  /** Puts a configuration into effect, as {@code joinChan} does. */
+  void accept(ChannelConfig config) {
+    Run current = run();
+    var _ =
+        current
+            .gossip()
+            .request(new Command.JoinChannel(config, /* mayBeRemoved= */ true))
+            .thenRun(() -> current.channel().configured(config));
+  }
+
+  /** Returns why the channel is waiting, or an empty string. */
+  String waiting() {
+    return run().channel().waiting().orElse("");
   }
 
   void kill() {
@@ -111,6 +118,42 @@ final class FollowedMember implements SimulationListener {
   public void told(SimulatedNode by, Output output) {
     if (by.equals(node) && run != null) {
       run.gossip().told(output);
+    }
+  }
+
+  /** The member's store, which refuses to append while {@link #isStoreFailing} is set. */
+  private final class FailingStore implements ChannelStore {
+    @Override
+    public void append(long number, Bytes block) {
+      if (isStoreFailing) {
+        throw new IllegalStateException("the disk is full");
+      }
+      store.append(number, block);
+    }
+
+    @Override
+    public long height() {
+      return store.height();
+    }
+
+    @Override
+    public Optional<Bytes> read(long number) {
+      return store.read(number);
+    }
+
+    @Override
+    public long position() {
+      return store.position();
+    }
+
+    @Override
+    public void savePosition(long number) {
+      store.savePosition(number);
+    }
+
+    @Override
+    public void force() {
+      store.force();
     }
   }
 }

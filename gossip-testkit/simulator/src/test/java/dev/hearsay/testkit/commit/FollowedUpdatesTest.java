@@ -7,6 +7,7 @@ import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.node.NodePorts;
@@ -165,7 +166,7 @@ final class FollowedUpdatesTest {
   }
 
   @Test
-  void removedOrganizationDoesNotRejoinAfterARestart() {
+  void removedOrganizationStaysRemovedAfterARestart() {
     order(Kind.REMOVED_ORGANIZATION);
     GossipService node = start("other", LAST_ORG, RunningNodes.FAST);
 
@@ -173,7 +174,17 @@ final class FollowedUpdatesTest {
     done(node.joinChan(joinConfig(0)));
 
     assertWaits(log, "an update has removed Org2MSP");
-    assertThat(node.view().channel(CHANNEL)).isEmpty();
+    assertThat(configOf(node)).isEqualTo(joinConfig(1));
+  }
+
+  @Test
+  void joinBlockMustListTheLocalOrganization() {
+    order(Kind.REMOVED_ORGANIZATION);
+    GossipService node = start("other", LAST_ORG, RunningNodes.FAST);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> follow(node, 1))
+        .withMessageContaining("Org2MSP is not among its application organizations");
   }
 
   @Test
@@ -288,15 +299,16 @@ final class FollowedUpdatesTest {
   }
 
   @Test
-  void writerDoesNotStoreTheUpdateThatRemovesItsOwnOrganization() {
-    order(Kind.REMOVED_ORGANIZATION);
+  void writerStoresNoBlockAfterTheUpdateThatRemovesItsOwnOrganization() {
+    order(Kind.REMOVED_ORGANIZATION, Kind.TRANSACTIONS);
     ChannelLog log = follow(start("other", LAST_ORG, RunningNodes.FAST), 0);
+    log.publish(1, block(1));
 
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> log.publish(1, block(1)))
-        .withMessageContaining("publish it from another organization");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.publish(2, block(2)))
+        .withMessageContaining("removed this node's organization");
 
-    assertThat(log.height()).isEqualTo(1);
+    assertThat(log.height()).isEqualTo(2);
   }
 
   @Test

@@ -127,7 +127,7 @@ final class FileChecks {
   }
 
   private String whyNotMember(ChannelConfig channel, NodePreview node) {
-    if (channel.applicationOrgs().stream().noneMatch(org -> org.org().equals(own()))) {
+    if (!channel.hasMember(own())) {
       return "does not list %s, so the node can join only if a later block adds the organization"
           .formatted(own());
     }

@@ -133,7 +133,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
         new ConfigurationTracker(
             format,
             crypto,
-            new ActiveConfiguration(format, memory.pool(), joinNumber, block, start.config()));
+            new ActiveConfiguration(format, memory.pool(), joinNumber, block, start.config()),
+            /* mayLeave= */ true);
     this.tip =
         new ChainTip(blocks, configurations, blocks.positionAfter(block, joinNumber, crypto));
     this.gaps = new GapRules(join, storage, format, configurations, tip);

@@ -7,7 +7,6 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.application.fetch.BlockSource;
 import dev.hearsay.application.fetch.PeerSource;
 import dev.hearsay.domain.channel.ChannelPeer;
-import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.OrgId;
@@ -64,9 +63,8 @@ record Sources(ChannelLedger ledger, HistoryPorts ports) {
    * are, but it must not reveal the channel's name to unrelated organizations.
    */
   List<NetworkMember> possibleMembers() {
-    List<OrgId> members =
-        ledger.config().applicationOrgs().stream().map(Organization::org).toList();
-    return inOrgs(ports.gossip().view().alive(), org -> isLocal(org) || members.contains(org));
+    return inOrgs(
+        ports.gossip().view().alive(), org -> isLocal(org) || ledger.config().hasMember(org));
   }
 
   private boolean isLocal(OrgId org) {
