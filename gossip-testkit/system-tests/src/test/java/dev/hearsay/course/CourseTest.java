@@ -108,6 +108,7 @@ class CourseTest {
 
   @ParameterizedTest
   @MethodSource("quotes")
+  @Tag("nightly")
   void commandPrintsTheQuotedOutput(QuotedOutput quote) throws IOException {
     String output = run(quote).out();
 
