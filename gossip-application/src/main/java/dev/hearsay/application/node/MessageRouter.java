@@ -118,6 +118,11 @@ final class MessageRouter implements ConnectionListener {
   }
 
   @Override
+  public void sentOversized(PkiId peer) {
+    components.channels.sentOversized(peer);
+  }
+
+  @Override
   public void presumedDead(PkiId peer, Now now) {
     components.discovery.presumedDead(peer, now);
   }

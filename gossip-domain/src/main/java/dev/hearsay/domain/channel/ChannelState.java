@@ -468,6 +468,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
     }
   }
 
+  /** See {@link ChannelBlocks#sentOversized}. */
+  public void sentOversized(PkiId peer) {
+    directory.all().forEach(channel -> channel.blocks().sentOversized(peer));
+  }
+
   /** Notifies the channels that a member became alive, was declared dead, or was forgotten. */
   public void membersChanged(Now now) {
     if (!stopped) {

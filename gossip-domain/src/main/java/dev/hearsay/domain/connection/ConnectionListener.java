@@ -33,6 +33,12 @@ public interface ConnectionListener {
    */
   void disconnected(PkiId peer, Now now);
 
+  /**
+   * Reports that the transport has rejected a peer's message for its size, without reading it. The
+   * message was not a response with several blocks. The link closes next.
+   */
+  void sentOversized(PkiId peer);
+
   /** Reports that a peer did not answer several consecutive dials. */
   void presumedDead(PkiId peer, Now now);
 

@@ -175,9 +175,12 @@ final class LinkCloser {
     boolean identify = link.purpose() instanceof Purpose.Identify;
     switch (link.state()) {
       case Link.State.Open open -> {
-        rejectionOf(cause)
-            .filter(reason -> !mayBeSeveralBlocks(cause, open.peerId()))
-            .ifPresent(reason -> context.countRejection(reason, open.peerId().toString(), detail));
+        if (cause == LinkEnd.GARBAGE) {
+          context.countRejection(Rejection.MALFORMED_MESSAGE, open.peerId().toString(), detail);
+        } else if (cause == LinkEnd.OVERSIZED && !mayBeSeveralBlocks(open.peerId())) {
+          context.countRejection(Rejection.OVERSIZED_MESSAGE, open.peerId().toString(), detail);
+          context.listener().sentOversized(open.peerId());
+        }
         closed(link, open.connection(), cause, textOf(cause, detail), now);
       }
       case Link.State.Closing(var connection, var _) ->
@@ -203,9 +206,8 @@ final class LinkCloser {
    * Fabric peer does not limit. That is no fault: the next request asks for fewer blocks. A block
    * that is too large by itself is counted when it is requested alone.
    */
-  private boolean mayBeSeveralBlocks(LinkEnd cause, PkiId peer) {
-    return cause == LinkEnd.OVERSIZED
-        && context.links().findPeer(peer).map(Peer::pollAskedForSeveralBlocks).orElse(false);
+  private boolean mayBeSeveralBlocks(PkiId peer) {
+    return context.links().findPeer(peer).map(Peer::pollAskedForSeveralBlocks).orElse(false);
   }
 
   private void failed(Link link, boolean established, LinkEnd cause, String detail, Now now) {

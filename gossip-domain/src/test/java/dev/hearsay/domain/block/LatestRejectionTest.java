@@ -5,10 +5,12 @@ import static dev.hearsay.domain.block.BlockFixture.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.testing.FakeCrypto;
+import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +82,24 @@ final class LatestRejectionTest {
   @EnumSource(names = {"PUSH", "PULL"})
   void oversizedBlock(Route route) {
     assertRejected(fixture.block(1, LIMIT), route, Rejection.OVERSIZED_MESSAGE);
+  }
+
+  @Test
+  void messageThatTheTransportRejectsCountsOnlyWhileItsSenderOwesTheBlock() {
+    PkiId sender = TestIdentities.pki("source");
+    node.blocks.sentOversized(sender);
+    assertThat(node.blocks.latestRejectionOf(1)).isEmpty();
+
+    node.statedHeights.put(source, 2L);
+    source.ledger.put(1L, BlockMessages.payloadOf(fixture.block(1)).block());
+    source.readDuration = Duration.ofHours(1);
+    node.blocks.heightClaimed(2);
+    fixture.advance(Duration.ofSeconds(15));
+    node.blocks.sentOversized(TestIdentities.pki("other"));
+    assertThat(node.blocks.latestRejectionOf(1)).isEmpty();
+
+    node.blocks.sentOversized(sender);
+    assertThat(node.blocks.latestRejectionOf(1)).contains(Rejection.OVERSIZED_MESSAGE);
   }
 
   @ParameterizedTest

@@ -228,6 +228,7 @@ class LostLinksTest {
     node.linkDown(link, LinkEnd.OVERSIZED);
 
     assertThat(node.rejections()).hasSize(counted);
+    assertThat(node.listener.oversized).hasSize(counted);
   }
 
   @Test

@@ -17,6 +17,7 @@ final class RecordingListener implements ConnectionListener {
   final List<ReceivedMessage> received = new ArrayList<>();
   final List<String> reports = new ArrayList<>();
   final List<PkiId> disconnected = new ArrayList<>();
+  final List<PkiId> oversized = new ArrayList<>();
   Consumer<PkiId> onPresumedDead = peer -> {};
 
   @Override
@@ -32,6 +33,11 @@ final class RecordingListener implements ConnectionListener {
   @Override
   public void disconnected(PkiId peer, Now now) {
     disconnected.add(peer);
+  }
+
+  @Override
+  public void sentOversized(PkiId peer) {
+    oversized.add(peer);
   }
 
   @Override

@@ -470,6 +470,11 @@ public final class ChannelBlocks {
     }
   }
 
+  /** See {@link BlockFetcher#sentOversized}. */
+  public void sentOversized(PkiId peer) {
+    fetcher.sentOversized(peer);
+  }
+
   /** Stops waiting for a peer whose link has closed or could not be opened. */
   public void disconnected(PkiId peer, Now now) {
     if (!stopped) {

@@ -262,6 +262,16 @@ public final class BlockFetcher {
   }
 
   /**
+   * Records that the transport has rejected a peer's message unread. If the peer has yet to answer
+   * a request for the lowest missing block, the message counts as its copy of that block.
+   */
+  public void sentOversized(PkiId peer) {
+    if (requests.isUnanswered(peer, delivered.height())) {
+      gate.rejected(Rejection.OVERSIZED_MESSAGE, peer, delivered.height());
+    }
+  }
+
+  /**
    * Asks other peers for the blocks that were expected from a peer that is no longer connected.
    * Otherwise, the node would wait out the timeout for a large response, which can take minutes.
    * See {@code SlowTransfersTest} and {@code RecoveryScenario.OVERSIZED_RESPONSES}.

@@ -159,6 +159,12 @@ public final class BlockRequests {
     return byPeerAndBlock.containsKey(new PeerBlock(peer, number));
   }
 
+  /** Returns whether the peer has yet to answer a request for the block. */
+  public boolean isUnanswered(PkiId peer, long number) {
+    Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
+    return request != null && !request.isAnswered;
+  }
+
   /** Records that a peer returned a block. Any further copy from that peer is unsolicited. */
   public void received(PkiId peer, long number) {
     byPeerAndBlock.remove(new PeerBlock(peer, number));
