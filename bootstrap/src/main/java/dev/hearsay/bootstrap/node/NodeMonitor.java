@@ -93,7 +93,7 @@ final class NodeMonitor implements AutoCloseable {
         // This initializes logging, which must not happen on two threads concurrently.
         new LogModule("hearsay.node"),
         new ListenerModule(options.tails(), options.tails()),
-        new ListenerModule(List.of(observer, signing, stallDetector, readiness)));
+        new ListenerModule(List.of(observer, signing, readiness)));
   }
 
   /** Observes a node that is about to start, until the result is closed. */

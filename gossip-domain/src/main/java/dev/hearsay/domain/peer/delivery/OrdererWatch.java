@@ -346,6 +346,11 @@ public final class OrdererWatch {
     return now.hasPassed(selector.timeToConnect(), request.askedNanos());
   }
 
+  /** Returns what the listener was last told through {@link Listener#connected}. */
+  public boolean isConnected() {
+    return isReportedAsConnected;
+  }
+
   private void reportConnected(boolean isConnected) {
     if (isConnected != isReportedAsConnected) {
       isReportedAsConnected = isConnected;

@@ -117,7 +117,7 @@ class StalledChannelTest {
           folder.without("peer.maxRecvMsgSize");
           startSecondPeer(List.of(genesis));
           publish(folder.value("hearsay.adminAddress"), "200000");
-          yield "increase the heap or peer.maxRecvMsgSize";
+          yield "increase the heap, or raise peer.maxRecvMsgSize";
         }
         case BLOCK_MISSING -> {
           start(List.of(genesis));

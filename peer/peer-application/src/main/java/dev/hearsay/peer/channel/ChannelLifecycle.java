@@ -15,7 +15,6 @@ import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
-import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.AdapterException;
@@ -405,10 +404,11 @@ public final class ChannelLifecycle {
 
   /** Returns the most important reason why the channel is not receiving blocks, if there is one. */
   public Optional<String> obstacle() {
-    ChannelSnapshot current = snapshot;
-    Optional<ChannelView> gossip =
-        Optional.ofNullable(run).flatMap(latest -> latest.gossip().view().channel(start.channel()));
-    return current.obstacle(gossip, loop.blockedFor());
+    ChannelRun current = run;
+    return current == null
+        ? Optional.of("the node has not joined the channel")
+        : new ChannelDiagnosis(snapshot, current.gossip().view(), loop.blockedFor(), loop.now())
+            .obstacle();
   }
 
   /**

@@ -264,9 +264,11 @@ final class ChannelRun {
         role(),
         catchUp == null || catchUp.acceptsCertificate(),
         follower.problem(),
+        catchUp != null && catchUp.isNextOversized(),
         ordererHeight == null ? "" : ordererHeight.startupProblem().orElse(""),
         delivery == null ? null : delivery.view(),
         delivery == null ? "" : delivery.reportedOutage(),
+        candidate != null && candidate.isWatchingOrderer(),
         hasSteppedDown,
         leadingSinceNanos,
         by.delivery().timeouts().connectTimeout());

@@ -3,7 +3,6 @@ package dev.hearsay.peer.channel;
 
 import dev.hearsay.application.follower.RefusedBlockException;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
@@ -11,7 +10,6 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.commit.Committer;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,17 +36,17 @@ public record ChannelSnapshot(
     @Nullable Throwable cause,
     Run run) {
 
-  private static final Duration MAX_BLOCKED = Duration.ofSeconds(30);
-
   /**
    * The state of the work that one node does for a channel.
    *
    * @param role the node's part in fetching blocks from orderers
    * @param acceptsCertificate false if the configuration rejects the node's certificate
    * @param waiting what the channel is waiting for and what to do about it, or an empty string
+   * @param isNextOversized whether the channel is waiting for a block that is too large
    * @param ordererLag why a starting node is not level with the orderers yet, or an empty string
    * @param delivery the delivery from orderers, or null if the node is not the leader
    * @param outage the delivery's problem in words that any client may read, or an empty string
+   * @param isWatchingOrderer whether the node, as a standby, is connected to an orderer
    * @param hasSteppedDown whether the last leadership ended because no orderer was reachable
    * @param leadingSinceNanos when the delivery started, on the monotonic clock
    * @param connectTimeout the time after which a delivery fails unless its orderer has responded
@@ -57,15 +55,18 @@ public record ChannelSnapshot(
       Role role,
       boolean acceptsCertificate,
       String waiting,
+      boolean isNextOversized,
       String ordererLag,
       @Nullable DeliveryView delivery,
       String outage,
+      boolean isWatchingOrderer,
       boolean hasSteppedDown,
       long leadingSinceNanos,
       Duration connectTimeout) {
 
     /** The state before the first node attaches. */
-    static final Run NONE = new Run(Role.DETACHED, true, "", "", null, "", false, 0, Duration.ZERO);
+    static final Run NONE =
+        new Run(Role.DETACHED, true, "", false, "", null, "", false, false, 0, Duration.ZERO);
   }
 
   /** A node's part in fetching blocks from orderers. */
@@ -142,30 +143,5 @@ public record ChannelSnapshot(
     boolean hasOutlasted = now.hasPassed(run.connectTimeout.plusSeconds(1), run.leadingSinceNanos);
     return run.hasSteppedDown
         && delivery().filter(view -> view.blocks() > 0 || hasOutlasted).isEmpty();
-  }
-
-  /**
-   * Tells an operator in one sentence why the channel is not receiving blocks. A cause comes before
-   * its symptoms: a channel that has stopped, for example, also waits for a block.
-   *
-   * @param gossip the node's view of the channel, or empty if the node is not in the channel
-   * @param blockedFor how long the channel's loop has been blocked
-   */
-  Optional<String> obstacle(Optional<ChannelView> gossip, Duration blockedFor) {
-    boolean hasLeft = run.role != Role.DETACHED && gossip.isEmpty();
-    boolean hasPeers = gossip.filter(view -> !view.peers().isEmpty()).isPresent();
-    return Stream.of(
-            failure().map(failure -> "the channel has stopped: " + failure).orElse(""),
-            blockedFor.compareTo(MAX_BLOCKED) < 0
-                ? ""
-                : "the block consumer or the ledger has not returned",
-            waiting(),
-            isAdmitted() ? "" : "the channel's configuration does not admit this node",
-            hasLeft ? "the node has left the channel" : "",
-            delivery()
-                .map(DeliveryView::problem)
-                .orElse(hasPeers ? "" : "no peer in the channel is reachable"))
-        .filter(reason -> !reason.isEmpty())
-        .findFirst();
   }
 }

@@ -119,6 +119,11 @@ public final class ChannelCandidate {
     return isDefeated;
   }
 
+  /** Returns whether this node, as a standby, is connected to an orderer. */
+  public boolean isWatchingOrderer() {
+    return driver.watch().isConnected();
+  }
+
   private void withdraw() {
     try {
       election.resign();

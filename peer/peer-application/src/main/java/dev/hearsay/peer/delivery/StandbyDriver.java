@@ -90,6 +90,10 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
     return standby;
   }
 
+  OrdererWatch watch() {
+    return watch;
+  }
+
   private void expired(StandbyTimer timer) {
     standby.timer(timer, scope.now());
   }

@@ -57,6 +57,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class CatchUp implements FetchTarget {
 
+  /** The advice for a block that exceeds the transport's limit. */
+  public static final String RAISE_LIMIT =
+      "raise peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
+
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -109,6 +113,7 @@ public final class CatchUp implements FetchTarget {
   /** The number of the last block that was rejected for its previous hash, or 0. */
   private long wrongPreviousHashAt;
 
+  private long oversizedAt;
   private boolean hasFetched;
 
   /** Creates an instance that does nothing until {@link #start} is called. */
@@ -135,6 +140,11 @@ public final class CatchUp implements FetchTarget {
   /** Returns false if the last configuration checked rejects this node. */
   public boolean acceptsCertificate() {
     return certificate.isAccepted();
+  }
+
+  /** Returns whether gossip has rejected the next block for its size. */
+  public boolean isNextOversized() {
+    return oversizedAt == height;
   }
 
   private void check() {
@@ -340,6 +350,7 @@ public final class CatchUp implements FetchTarget {
       if (supply.reason() == Rejection.WRONG_PREVIOUS_HASH) {
         wrongPreviousHashAt = number;
       }
+      oversizedAt = supply.reason() == Rejection.OVERSIZED_MESSAGE ? number : 0;
       if (supply.arrival() == Arrival.ARRIVING) {
         arriving();
       }

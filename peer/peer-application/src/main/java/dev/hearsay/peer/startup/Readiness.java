@@ -4,12 +4,10 @@ package dev.hearsay.peer.startup;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.channel.ChannelView;
-import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.peer.channel.Heights;
 import dev.hearsay.peer.history.OrdererHeight;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,39 +75,6 @@ public final class Readiness {
     STALLED,
     /** All channels of a stalled node make progress again. */
     RECOVERED
-  }
-
-  /**
-   * The unsigned heights of one channel.
-   *
-   * @param ledger the height of the node's ledger
-   * @param proven the height below which all blocks are known to exist
-   * @param claims the ledger height that each of the channel's peers has published
-   */
-  public record Heights(ChannelId channel, long ledger, long proven, List<Long> claims) {
-
-    /** Returns the heights of each channel that the node has joined and not left. */
-    public static List<Heights> of(NodeView node) {
-      return node.channels().stream().filter(view -> !view.left()).map(Heights::of).toList();
-    }
-
-    static Heights of(ChannelView view) {
-      return new Heights(
-          view.channel(),
-          view.ledgerHeight(),
-          view.provenHeight(),
-          view.peers().stream().map(peer -> peer.properties().ledgerHeight()).toList());
-    }
-
-    long highestClaim() {
-      return claims.stream().reduce(0L, BlockNumbers::higher);
-    }
-
-    /** Returns the greatest height that more than half of the peers claim to have reached, or 0. */
-    long majorityClaim() {
-      int lowerHalf = Math.max(0, claims.size() - 1) / 2;
-      return claims.stream().sorted(BlockNumbers.ORDER).skip(lowerHalf).findFirst().orElse(0L);
-    }
   }
 
   /**

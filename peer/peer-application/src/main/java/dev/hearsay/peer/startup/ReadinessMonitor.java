@@ -14,7 +14,7 @@ import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.channel.ChannelSnapshot;
-import dev.hearsay.peer.startup.Readiness.Heights;
+import dev.hearsay.peer.channel.Heights;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -241,7 +241,7 @@ class ChannelLifecycleTest extends ChannelFixture {
 
     loop.block(Duration.ofSeconds(30));
 
-    assertThat(channel.obstacle()).contains("the block consumer or the ledger has not returned");
+    assertThat(channel.obstacle().orElseThrow()).contains("the ledger has not returned");
   }
 
   @Test
@@ -256,7 +256,7 @@ class ChannelLifecycleTest extends ChannelFixture {
     assertThat(channel.obstacle()).contains("the node has left the channel");
 
     loop.block(Duration.ofSeconds(30));
-    assertThat(channel.obstacle()).contains("the block consumer or the ledger has not returned");
+    assertThat(channel.obstacle().orElseThrow()).contains("the ledger has not returned");
   }
 
   @Test
@@ -265,7 +265,8 @@ class ChannelLifecycleTest extends ChannelFixture {
     loop.block(Duration.ofSeconds(30));
 
     assertThat(channel.obstacle())
-        .contains("the channel has stopped: " + channel.snapshot().failure().orElseThrow());
+        .contains(
+            "the channel has stopped: " + channel.snapshot().failure().orElseThrow().getMessage());
   }
 
   @Test

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.peer.startup.Readiness.Heights;
+import dev.hearsay.peer.channel.Heights;
 import dev.hearsay.peer.startup.Readiness.Transition;
 import java.time.Duration;
 import java.time.Instant;

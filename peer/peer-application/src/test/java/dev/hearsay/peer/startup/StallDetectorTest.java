@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.event.DeliveryEnd;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
@@ -57,10 +56,6 @@ class StallDetectorTest extends ChannelFixture {
   /** Adds a peer that reports a height but has no blocks. */
   private void claim(String peer, long height) {
     gossip.peer(peer, height, height, CHAIN::block);
-  }
-
-  private void rejectOversizedMessage() {
-    detector.on(new GossipEvent.Rejected(Rejection.OVERSIZED_MESSAGE, "peer", ""));
   }
 
   @Test
@@ -125,7 +120,7 @@ class StallDetectorTest extends ChannelFixture {
 
     assertThat(after(1, channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
     assertThat(detector.stalls().getFirst().describePublicly())
-        .contains("increase the heap or peer.maxRecvMsgSize");
+        .contains("increase the heap, or raise peer.maxRecvMsgSize");
   }
 
   @ParameterizedTest
@@ -226,17 +221,49 @@ class StallDetectorTest extends ChannelFixture {
   }
 
   @Test
-  void oversizedMessageExplainsAMissingBlockOnlyIfItArrivedWhileTheBlockWasMissing() {
-    claim("peer", 1);
-    ChannelLifecycle channel = join(CHAIN, 0);
-    rejectOversizedMessage();
-    assertThat(after(2, channel)).isEmpty();
+  void missingBlockIsTooLargeOnlyIfTheNodeHasRejectedThatBlockForItsSize() {
     claim("peer", 2);
+    ChannelLifecycle channel = join(CHAIN, 0);
     assertThat(after(40, channel)).containsExactly(Cause.BLOCK_MISSING);
 
-    rejectOversizedMessage();
+    gossip.rejection = Rejection.OVERSIZED_MESSAGE;
 
-    assertThat(observe(channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
+    assertThat(after(4, channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
+  }
+
+  @Test
+  void hungLedgerIsTheCauseOfAMissingBlock() {
+    claim("peer", 2);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(40, channel);
+
+    loop.block(StallDetector.GRACE_PERIOD);
+
+    assertThat(observe(channel)).containsExactly(Cause.CANNOT_STORE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void applicationAndOperatorGetTheSameAnswer(Leadership mode) {
+    leadership = mode;
+    orderer.isUnreachable = true;
+    gossip.outsiders.add("outsider");
+    ChannelLifecycle channel = join(CHAIN, 0);
+
+    after(2 * GRACE, channel);
+
+    assertThat(channel.obstacle()).contains(detector.stalls().getFirst().detail());
+  }
+
+  @Test
+  void nodeThatHasLeftDoesNotBlameItsPeers() {
+    gossip.outsiders.add("outsider");
+    ChannelLifecycle channel = join(CHAIN, 0);
+
+    await(gossip.leave());
+
+    assertThat(after(GRACE + 1, channel)).containsExactly(Cause.NO_PEERS);
+    assertThat(detector.stalls().getFirst().detail()).isEqualTo("the node has left the channel");
   }
 
   @Test
@@ -311,6 +338,25 @@ class StallDetectorTest extends ChannelFixture {
     assertThat(after(600, channel)).isEmpty();
   }
 
+  @Test
+  void standbyThatIsConnectedToAnOrdererIsNotStalled() {
+    leadership = Leadership.ELECTED;
+    giveUpAfter(Duration.ofSeconds(5));
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(2 * GRACE, channel);
+
+    orderer.isUnreachable = false;
+    for (int second = 0;
+        second < 100 && !gossip.measured.getOrDefault("watching", false);
+        second++) {
+      after(1, channel);
+    }
+
+    assertThat(channel.snapshot().delivery()).isEmpty();
+    assertThat(observe(channel)).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {-60, 60})
   void wallClockDoesNotDecideWhetherTheOrdererIsBack(long jumpSeconds) {
@@ -326,8 +372,10 @@ class StallDetectorTest extends ChannelFixture {
 
     loop.jumpWall(Duration.ofSeconds(jumpSeconds));
 
-    assertThat(after(1, channel)).containsExactly(Cause.NO_ORDERER);
-    assertThat(after(delivery.connectTimeout().toSeconds() + 1, channel)).isEmpty();
+    loop.advance(1);
+    assertThat(channel.obstacle().orElseThrow()).contains("has stepped down");
+    loop.advance(delivery.connectTimeout().toSeconds() + 1);
+    assertThat(channel.obstacle()).isEmpty();
   }
 
   @Test

@@ -26,6 +26,7 @@ import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
@@ -69,6 +70,12 @@ public final class FakeGossip implements ChannelGossip {
 
   /** The number of channels that the node reports while it is in this channel. */
   public int channels = 1;
+
+  /** Why the node has rejected the latest copy of the next block. */
+  public @Nullable Rejection rejection;
+
+  /** Whether all peers that report the next block have denied it. */
+  public boolean isDenied;
 
   public long offeredHeight;
   public boolean isSilent;
@@ -280,8 +287,8 @@ public final class FakeGossip implements ChannelGossip {
             ? new Reply.Supply(
                 new BlockSupply(
                     responding.isEmpty() ? Arrival.MISSING : Arrival.ARRIVING,
-                    /* reason= */ null,
-                    /* isDenied= */ false,
+                    rejection,
+                    isDenied,
                     List.of()))
             : new Reply.Done());
   }
