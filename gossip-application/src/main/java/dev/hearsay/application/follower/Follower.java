@@ -603,6 +603,11 @@ public final class Follower {
     return buffer.size() > 0;
   }
 
+  /** Returns the lowest block that is waiting for the next block. */
+  public Optional<Item> afterGap() {
+    return buffer.lowest();
+  }
+
   /** Returns the blocks that are waiting for the next block, in order. */
   public List<Item> waitingBlocks() {
     return buffer.waiting();

@@ -8,6 +8,7 @@ import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.follower.MissingBlock;
 import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
@@ -138,7 +139,7 @@ final class ChannelObstacles {
       nextBlock.end();
       missingBlock = null;
     } else if (nextBlock.isOverdue()) {
-      inspectNextBlock();
+      inspect(follower.isNextGivenUp() ? neededBlock() : height);
     } else {
       nextBlock.begin();
     }
@@ -164,62 +165,64 @@ final class ChannelObstacles {
             || isBelow(store.height(), higher(node.advertisedHeight(), store.position())));
   }
 
-  private void inspectNextBlock() {
-    long number = height;
+  /**
+   * Returns the first block that the consumer needs. If that block has arrived, the result is the
+   * block that keeps the store from skipping to it.
+   */
+  private long neededBlock() {
+    boolean hasArrived =
+        follower.afterGap().filter(item -> !isBelow(store.position(), item.number())).isPresent();
+    return higher(height, hasArrived ? missingConfiguration().orElse(0L) : store.position());
+  }
+
+  private Optional<Long> missingConfiguration() {
+    return follower.afterGap().map(Item::block).flatMap(store::missingConfiguration);
+  }
+
+  /** A block that the consumer does not need is the cause only if the node has rejected it. */
+  private void inspect(long number) {
+    long inspectedAt = height;
     loop.when(
         node.request(new Command.InspectSupply(node.channel(), number, /* exists= */ true)),
         reply -> {
-          if (number == store.height() && reply instanceof Reply.Supply(var supply)) {
-            missingBlock = supply.arrival() == Arrival.ARRIVING ? null : describe(supply);
+          if (inspectedAt != store.height() || !(reply instanceof Reply.Supply(var supply))) {
+            return;
+          }
+          if (supply.rejection().isPresent()) {
+            missingBlock = describe(number, supply); // Another copy is likely to fail too.
+          } else if (supply.arrival() == Arrival.ARRIVING) {
+            missingBlock = null;
+          } else if (isBelow(number, neededBlock())) {
+            inspect(neededBlock());
+          } else {
+            missingBlock = describe(number, supply);
           }
         },
         _ -> {});
   }
 
-  private String describe(BlockSupply supply) {
-    String block = Long.toUnsignedString(height);
-    return switch (supply.rejection().orElse(null)) {
-      case OVERSIZED_MESSAGE ->
-          "block %s is larger than this node accepts; increase its heap".formatted(block);
-      case WRONG_PREVIOUS_HASH ->
-          "no peer has supplied a block %s that continues the store, so the chain has forked; check for a second writer"
-              .formatted(block);
-      case BAD_BLOCK, EARLY_BLOCK ->
-          isBelow(configurations.joinNumber(), height)
-              ? "the configuration in effect cannot verify block %s; check its signer, or follow the channel with the join block that precedes it"
-                  .formatted(block)
-              : "the join block's configuration cannot verify block %s; follow the channel with an earlier join block, or pass GapPolicy.startAt(%s)"
-                  .formatted(block, Long.toUnsignedString(configurations.joinNumber() + 1));
-      case CRYPTO_ADAPTER_FAILED, OVERLOADED ->
-          "block %s has not been verified, because the crypto adapter fails or is overloaded"
-              .formatted(block);
-      case null, default -> describeAbsence(supply.isDenied());
-    };
-  }
-
-  private String describeAbsence(boolean isDenied) {
-    Optional<Item> afterGap = follower.waitingBlocks().stream().findFirst();
-    boolean maySkip = isBelow(height, store.firstRequired());
-    Optional<Long> configuration =
-        afterGap.flatMap(item -> store.missingConfiguration(item.block())).filter(_ -> maySkip);
-    if (configuration.isPresent()) {
-      return "no peer has supplied %s, which cannot be skipped; start a peer that has it, or follow the channel with that configuration block"
-          .formatted(
-              configuration.get() == 0
-                  ? "a configuration among the missing blocks"
-                  : "the configuration in block " + Long.toUnsignedString(configuration.get()));
-    }
-    String needed = Long.toUnsignedString(higher(height, store.position()));
-    if (afterGap.isEmpty() && !isBelow(height, node.advertisedHeight())) {
-      return "the consumer needs block %s, but the store and all known peers end before block %s; start a peer that has it, or check the store's position and GapPolicy.startAt"
-          .formatted(needed, Long.toUnsignedString(height));
-    }
-    if (!isDenied && isBelow(height, node.advertisedHeight())) {
-      return "the peers that report block %s have not sent it; check the network, and whether their logs reject this node"
-          .formatted(needed);
-    }
-    return "no peer has block %s; start a peer that has it%s"
-        .formatted(needed, maySkip ? "" : ", or pass a GapPolicy that skips it");
+  private String describe(long number, BlockSupply supply) {
+    Long configuration = missingConfiguration().orElse(null);
+    var missing =
+        new MissingBlock(number, supply.reason(), supply.isDenied(), configuration, node.peers());
+    boolean isRequired = !isBelow(number, store.firstRequired());
+    String policy = "a GapPolicy that skips the gap";
+    return missing.describe(
+        switch (missing.cause()) {
+          case OVERSIZED, FORK, UNVERIFIED, UNSENT -> "";
+          case UNVERIFIABLE ->
+              isBelow(configurations.joinNumber(), number)
+                  ? "follow the channel with the join block that precedes it"
+                  : "follow the channel with an earlier join block, or pass GapPolicy.startAt(%s)"
+                      .formatted(Long.toUnsignedString(configurations.joinNumber() + 1));
+          case CONFIGURATION ->
+              "follow the channel with that configuration block"
+                  + (isRequired ? " and " + policy : "");
+          case UNREPORTED, DENIED ->
+              !follower.hasGap() && isBelow(height, store.position())
+                  ? "check the store's position and GapPolicy.startAt"
+                  : isRequired ? "pass " + policy : "";
+        });
   }
 
   private void warn(Object cause, String reason, @Nullable Throwable failure) {

@@ -381,7 +381,7 @@ final class FollowedUpdatesTest {
   void positionBeyondEveryStoreIsNamed() {
     ChannelLog log = follow(start("a"), 0, new InMemoryChannelStore(), GapPolicy.startAt(15));
 
-    assertWaits(log, "the consumer needs block 15");
+    assertWaits(log, "block 15 has not arrived, and no known peer reports it");
   }
 
   @Test

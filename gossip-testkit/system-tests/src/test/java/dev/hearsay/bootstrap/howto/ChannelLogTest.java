@@ -208,7 +208,7 @@ class ChannelLogTest {
     publishAtA(chain(2, "new"));
     connectToA(reader);
 
-    assertWaits(log, "block 2 that continues the store");
+    assertWaits(log, "block 2 was rejected because its previous hash");
 
     assertThat(received).isEmpty();
     assertThat(log.height()).isEqualTo(2);

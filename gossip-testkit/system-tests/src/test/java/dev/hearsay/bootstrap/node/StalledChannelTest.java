@@ -122,7 +122,7 @@ class StalledChannelTest {
         case BLOCK_MISSING -> {
           start(List.of(genesis));
           var _ = startSecondPeer(List.of(genesis)).service().updateLedgerHeight(9, CHANNEL);
-          yield "block 1 has not arrived, although later blocks exist";
+          yield "block 1 has not arrived, and the peers that report it have";
         }
         case NO_ORDERER -> {
           lead(SampleOrderer.answering(folder, DeliveryEnd.SERVICE_UNAVAILABLE));

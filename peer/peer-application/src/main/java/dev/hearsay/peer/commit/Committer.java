@@ -271,13 +271,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   }
 
   @Override
-  public boolean lacksConfigurationFor(Bytes block) {
-    return gaps.lacksConfigurationFor(block);
-  }
-
-  @Override
-  public long configurationBefore(Bytes block) {
-    return gaps.configurationBefore(block);
+  public Optional<Long> missingConfiguration(Bytes block) {
+    return gaps.missingConfiguration(block);
   }
 
   @Override

@@ -78,23 +78,23 @@ final class GapRules {
     long configuration =
         afterGap
             .filter(block -> isBelow(tip.position().height(), requiredFrom))
-            .filter(this::lacksConfigurationFor)
-            .map(this::configurationBefore)
+            .flatMap(this::missingConfiguration)
             .orElse(BlockNumbers.HIGHEST);
     return new RequiredBlocks(lower(requiredFrom, configuration), /* hasLedger= */ false);
   }
 
-  /** See {@link ChannelLedger#lacksConfigurationFor}. */
+  /** Returns whether a later block shows that a configuration lies between the ledger and it. */
   boolean lacksConfigurationFor(Bytes block) {
     long sequence = configurations.newest().config().sequence();
     return new SkippedConfigurations(tip.position().lastConfig(), sequence)
         .existBefore(blocks.summary(block).lastConfiguration(), format.configSequence(block));
   }
 
-  /** See {@link ChannelLedger#configurationBefore}. */
-  long configurationBefore(Bytes block) {
+  /** See {@link ChannelLedger#missingConfiguration}. */
+  Optional<Long> missingConfiguration(Bytes block) {
     BlockSummary summary = blocks.summary(block);
-    return summary.lastConfiguration() == summary.number() ? 0 : summary.lastConfiguration();
+    long named = summary.lastConfiguration() == summary.number() ? 0 : summary.lastConfiguration();
+    return Optional.of(named).filter(_ -> lacksConfigurationFor(block));
   }
 
   long requiredFrom() {

@@ -11,9 +11,9 @@ import dev.hearsay.application.fetch.BatchResult;
 import dev.hearsay.application.fetch.BatchResult.Outcome;
 import dev.hearsay.application.fetch.FetchTarget;
 import dev.hearsay.application.fetch.FetchedBlockVerifier;
-import dev.hearsay.application.fetch.PeerSource;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
+import dev.hearsay.application.follower.MissingBlock;
 import dev.hearsay.application.judge.OwnCertificate;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +65,6 @@ public final class CatchUp implements FetchTarget {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
-  private static final int MAX_NAMED_PEERS = 3;
 
   /**
    * The states of a ledger that lacks its next block, by the time since that block last made
@@ -110,10 +110,12 @@ public final class CatchUp implements FetchTarget {
   /** Whether the last check found a block at which a new ledger could start. */
   private boolean hasLateStart;
 
-  /** The number of the last block that was rejected for its previous hash, or 0. */
-  private long wrongPreviousHashAt;
+  /** Why the latest copy of the block at {@link #height} was rejected, or null if none was. */
+  private @Nullable Rejection rejection;
 
-  private long oversizedAt;
+  /** Whether the peers have denied that block to gossip. */
+  private boolean isDenied;
+
   private boolean hasFetched;
 
   /** Creates an instance that does nothing until {@link #start} is called. */
@@ -144,7 +146,7 @@ public final class CatchUp implements FetchTarget {
 
   /** Returns whether gossip has rejected the next block for its size. */
   public boolean isNextOversized() {
-    return oversizedAt == height;
+    return rejection == Rejection.OVERSIZED_MESSAGE;
   }
 
   private void check() {
@@ -155,6 +157,7 @@ public final class CatchUp implements FetchTarget {
       progressNanos = now.elapsedNanos();
       denials.clear();
       hasLateStart = false;
+      rejection = null;
       follower.waitFor("");
     } else {
       checkStalled(now);
@@ -183,8 +186,8 @@ public final class CatchUp implements FetchTarget {
       skipTo(lateStart.get().number(), lateStart.get().block());
     } else if (state() == State.WAITING) {
       boolean isNew = follower.problem().isEmpty();
-      String problem =
-          "block %s %s; %s".formatted(Long.toUnsignedString(neededBlock()), cause(), advice());
+      MissingBlock missing = missingBlock();
+      String problem = missing.describe(wayOut(missing.cause()));
       follower.waitFor(problem);
       if (isNew) {
         LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
@@ -197,16 +200,6 @@ public final class CatchUp implements FetchTarget {
         .filter(state -> ports.now().hasPassed(state.start, progressNanos))
         .findFirst()
         .orElse(State.FOLLOWING);
-  }
-
-  /** Returns the next block, unless only the consumer's first block keeps the channel waiting. */
-  private long neededBlock() {
-    boolean isFirstMissing =
-        follower.waitingBlocks().stream()
-            .findFirst()
-            .filter(item -> isRequiredBefore(item.number()))
-            .isPresent();
-    return isFirstMissing ? higher(height, ledger.requiredFrom()) : height;
   }
 
   private boolean maySkip() {
@@ -239,7 +232,8 @@ public final class CatchUp implements FetchTarget {
         .findFirst()
         .filter(start -> isBelow(start.number(), ports.gossip().advertisedHeight()))
         .filter(start ->
-            !isRequiredBefore(start.number()) && !ledger.lacksConfigurationFor(start.block()));
+            !isRequiredBefore(start.number())
+                && ledger.missingConfiguration(start.block()).isEmpty());
   }
 
   /**
@@ -259,101 +253,75 @@ public final class CatchUp implements FetchTarget {
             .follows(block.number() + 1, ports.crypto().linkOf(block.block()).hash());
   }
 
-  private boolean isNextForked() {
-    return height != 0 && height == wrongPreviousHashAt;
+  /** Names the next block, unless only the consumer's first block keeps the channel waiting. */
+  private MissingBlock missingBlock() {
+    Optional<Item> afterGap = follower.afterGap();
+    boolean isFirstMissing =
+        rejection == null && afterGap.filter(item -> isRequiredBefore(item.number())).isPresent();
+    return new MissingBlock(
+        isFirstMissing ? higher(height, ledger.requiredFrom()) : height,
+        rejection,
+        isDenied,
+        afterGap.map(Item::block).flatMap(ledger::missingConfiguration).orElse(null),
+        ports.gossip().peers());
   }
 
-  private String cause() {
-    return isNextForked()
-        ? "was rejected because its previous hash does not match the ledger's last block"
-        : "has not arrived, although later blocks exist";
+  private String wayOut(MissingBlock.Cause cause) {
+    boolean awaitsDenials = maySkipToJoinBlock() || hasLateStart;
+    return switch (cause) {
+      case OVERSIZED -> RAISE_LIMIT;
+      case UNVERIFIED -> "";
+      case FORK -> awaitsDenials ? awaitedDenial() : "";
+      case UNVERIFIABLE, CONFIGURATION, UNREPORTED, DENIED, UNSENT ->
+          awaitsDenials ? awaitedDenial() : wayToSkip();
+    };
   }
 
-  private String advice() {
-    if (!maySkipToJoinBlock() && !hasLateStart) {
-      if (isNextForked()) {
-        return "its source has a different chain, so check whether the channel was restored or"
-            + " re-created, or has two publishers";
-      }
-      return peerLogAdvice()
-          + waysOut()
-          + "; if the log reports an oversized message, increase the heap";
-    }
+  private String awaitedDenial() {
     String awaited =
         denials.entrySet().stream()
             .filter(denial -> !denial.getValue())
             .map(Map.Entry::getKey)
             .findFirst()
             .orElse("a peer or orderer that is ahead");
-    return "waiting for an answer from "
+    return "wait for an answer from "
         + awaited
         + (hasLateStart
             ? "; if that source is gone for good, restart the node"
             : "; to start at the join block instead, stop the node and move the block log aside");
   }
 
-  private String waysOut() {
+  private String wayToSkip() {
     String policy = "pass GapPolicy.startAt or GapPolicy.skip to NodeBuilder.channel";
-    if (isBeforeJoinBlock()) {
-      return "start a peer that has it, or, to continue at the join block, " + policy;
-    }
-    Optional<Item> afterGap = follower.waitingBlocks().stream().findFirst();
-    String configuration =
-        afterGap
-            .map(Item::block)
-            .filter(ledger::lacksConfigurationFor)
-            .map(this::describeConfiguration)
-            .orElse("");
     String joinBlock =
         "pass a newer configuration block to 'hearsay channel join' or, in an application, to"
             + " NodeBuilder.channel";
-    if (!isRequiredBefore(afterGap.map(Item::number).orElse(height + 1))) {
-      return configuration
-          + "if no peer or orderer has it, or this node cannot verify it, "
-          + joinBlock;
+    if (isBeforeJoinBlock()) {
+      return policy + " to continue at the join block";
     }
-    boolean isPolicyEnough = configuration.isEmpty() && (ledger.isNew() || !ledger.isStored());
+    if (!isRequiredBefore(follower.afterGap().map(Item::number).orElse(height + 1))) {
+      return joinBlock;
+    }
+    boolean isPolicyEnough =
+        missingBlock().configuration() == null && (ledger.isNew() || !ledger.isStored());
     String withJoinBlock = ledger.isStored() ? joinBlock + ", and also " + policy : joinBlock;
-    return configuration
-        + "start a peer that has it, or, to do without it, "
-        + (isPolicyEnough ? policy : withJoinBlock);
-  }
-
-  private String describeConfiguration(Bytes afterGap) {
-    long number = ledger.configurationBefore(afterGap);
-    return number == 0
-        ? "the missing blocks include a configuration, which cannot be skipped; "
-        : "block %s is a configuration, which cannot be skipped; "
-            .formatted(Long.toUnsignedString(number));
-  }
-
-  /**
-   * Points to the peers whose height includes the next block. A peer that cannot read a block
-   * answers as if it lacked the block, so only its own log shows the difference.
-   */
-  private String peerLogAdvice() {
-    List<String> peers =
-        sources.peersAbove(height).stream().map(PeerSource::nameOf).sorted().toList();
-    if (peers.isEmpty()) {
-      return "";
-    }
-    int named = Math.min(peers.size(), MAX_NAMED_PEERS);
-    return "first check the log of %s%s for 'cannot serve block', because %s a greater height; "
-        .formatted(
-            String.join(", ", peers.subList(0, named)),
-            named < peers.size() ? " and " + (peers.size() - named) + " more" : "",
-            peers.size() == 1 ? "that peer reports" : "those peers report");
+    return isPolicyEnough ? policy : withJoinBlock;
   }
 
   private void inspected(long number, Reply reply) {
     if (reply instanceof Reply.Supply(var supply)) {
-      if (supply.reason() == Rejection.WRONG_PREVIOUS_HASH) {
-        wrongPreviousHashAt = number;
-      }
-      oversizedAt = supply.reason() == Rejection.OVERSIZED_MESSAGE ? number : 0;
+      isDenied = supply.isDenied();
+      supply.rejection().ifPresent(reason -> rejected(number, reason));
       if (supply.arrival() == Arrival.ARRIVING) {
         arriving();
       }
+    }
+  }
+
+  /** A wrong previous hash is never replaced, because no other reason proves a fork. */
+  private void rejected(long number, Rejection reason) {
+    if (number == height && rejection != Rejection.WRONG_PREVIOUS_HASH) {
+      rejection = reason;
     }
   }
 
@@ -452,12 +420,11 @@ public final class CatchUp implements FetchTarget {
 
   @Override
   public Verdict accept(long number, Bytes block, String source) {
-    Optional<String> rejection = verifier.problemWith(number, block);
-    if (rejection.isPresent()) {
-      if (verifier.hasWrongPreviousHash(number, block)) {
-        wrongPreviousHashAt = number;
-      }
-      return new Verdict.Rejected(Rejection.BAD_BLOCK, rejection.get());
+    Optional<String> problem = verifier.problemWith(number, block);
+    if (problem.isPresent()) {
+      boolean isFork = verifier.hasWrongPreviousHash(number, block);
+      rejected(number, isFork ? Rejection.WRONG_PREVIOUS_HASH : Rejection.BAD_BLOCK);
+      return new Verdict.Rejected(Rejection.BAD_BLOCK, problem.get());
     }
     hasFetched = true;
     follower.add(new Item(number, block));

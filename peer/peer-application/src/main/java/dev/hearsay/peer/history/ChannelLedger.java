@@ -31,16 +31,14 @@ public interface ChannelLedger {
   /** Returns whether blocks are stored, but none so far other than the join block. */
   boolean isNew();
 
-  /** Returns whether a later block shows that a configuration lies between the ledger and it. */
-  boolean lacksConfigurationFor(Bytes block);
+  /**
+   * Returns the number of a configuration block between the ledger and a later block, if that block
+   * shows one. The number is 0 if it is unknown, because a configuration block names only itself.
+   */
+  Optional<Long> missingConfiguration(Bytes block);
 
   /** Returns whether the node keeps the channel's blocks. */
   boolean isStored();
-
-  /**
-   * Returns the number of the last configuration before a block, or 0 if the block does not say.
-   */
-  long configurationBefore(Bytes block);
 
   /**
    * Returns the lowest block number that the application's consumer does not want to be skipped.
