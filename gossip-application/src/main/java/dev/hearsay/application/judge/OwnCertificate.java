@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * reader. Confined to the channel's loop.
  */
 public final class OwnCertificate {
+  /** Why a channel waits while the certificate is not accepted, and what to do about it. */
+  public static final String REJECTED =
+      "the channel's configuration has revoked this node's certificate, or does not let it read;"
+          + " get another certificate, or an update that admits this one";
+
   private static final Bytes PROBE = Bytes.utf8("hearsay: is this node a reader?");
 
   private @Nullable ChannelConfig checked;

@@ -9,6 +9,7 @@ import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.follower.MissingBlock;
+import dev.hearsay.application.judge.OwnCertificate;
 import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
@@ -31,9 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ChannelObstacles {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-  private static final String NO_READER =
-      "the channel's configuration has revoked this node's certificate, or does not let it read;"
-          + " get another certificate, or an update that admits this one";
 
   private final ChannelGossip node;
   private final CallWatch consumer;
@@ -113,7 +111,7 @@ final class ChannelObstacles {
           "an update has removed %s from the channel; the channel resumes once another update adds it"
               .formatted(node.view().org());
     } else {
-      exclusion = configurations.acceptsCertificate() ? null : NO_READER;
+      exclusion = configurations.acceptsCertificate() ? null : OwnCertificate.REJECTED;
     }
     if (exclusion != null && !exclusion.equals(before)) {
       LOG.warn("channel '{}' is waiting: {}", node.channel(), exclusion);

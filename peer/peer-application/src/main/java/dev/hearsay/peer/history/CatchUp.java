@@ -152,7 +152,7 @@ public final class CatchUp implements FetchTarget {
   private void check() {
     ports.loop().after(CHECK_INTERVAL, this::check);
     Now now = ports.now();
-    if (height != ledger.height() || !hasLaterBlocks()) {
+    if (height != ledger.height() || (!hasLaterBlocks() && certificate.isAccepted())) {
       height = ledger.height();
       progressNanos = now.elapsedNanos();
       denials.clear();
@@ -187,7 +187,10 @@ public final class CatchUp implements FetchTarget {
     } else if (state() == State.WAITING) {
       boolean isNew = follower.problem().isEmpty();
       MissingBlock missing = missingBlock();
-      String problem = missing.describe(wayOut(missing.cause()));
+      String problem =
+          certificate.isAccepted()
+              ? missing.describe(wayOut(missing.cause()))
+              : OwnCertificate.REJECTED;
       follower.waitFor(problem);
       if (isNew) {
         LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);

@@ -148,6 +148,20 @@ class CatchUpTest extends ChannelFixture {
     assertThat(channel.snapshot().waiting()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void revokedNodeBlamesItsCertificateInsteadOfABlock(boolean hasGap) {
+    crypto.isRevoked = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    if (hasGap) {
+      deliver(CHAIN, 2);
+    }
+
+    loop.advance(40);
+
+    assertThat(channel.snapshot().waiting()).contains("has revoked this node's certificate");
+  }
+
   @Test
   void stalledChannelFirstPointsToThePeersThatReportTheBlock() {
     gossip.peer("behind", 0, 1, CHAIN::block);

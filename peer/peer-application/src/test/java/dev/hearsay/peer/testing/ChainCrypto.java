@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Verifies the blocks of a {@link Chain}, and accepts every identity. */
 public final class ChainCrypto implements StrictCryptoService {
+  /** Whether the channel rejects this node's certificate. */
+  public boolean isRevoked;
+
   public boolean hasVerifier = true;
   public String refusal = "wrong signature";
 
@@ -129,6 +132,6 @@ public final class ChainCrypto implements StrictCryptoService {
   @Override
   public boolean verifyByChannel(
       ChannelId channel, PeerIdentity author, Bytes signature, Bytes message) {
-    return true;
+    return !isRevoked;
   }
 }
