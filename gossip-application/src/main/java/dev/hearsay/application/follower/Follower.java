@@ -84,8 +84,7 @@ public final class Follower {
   private boolean isWaitingForNode;
   private boolean isPostponed;
   private boolean nodeLacksHeight;
-  private boolean isArriving;
-  private boolean hasSeenLargeBlock;
+  private long arrivals;
   private int appendedBytes;
 
   /** What the node was last told to wait for, or null if it has not been told. */
@@ -136,20 +135,12 @@ public final class Follower {
 
   /** Records that a large block, which may be the next one, is making progress. */
   public void markArriving() {
-    isArriving = true;
-    hasSeenLargeBlock = true;
+    arrivals++;
   }
 
-  /** Returns whether {@link #markArriving} has ever been called. */
-  public boolean hasSeenLargeBlock() {
-    return hasSeenLargeBlock;
-  }
-
-  /** Returns whether {@link #markArriving} has been called since the last call to this method. */
-  public boolean pollArriving() {
-    boolean wasArriving = isArriving;
-    isArriving = false;
-    return wasArriving;
+  /** Returns how often {@link #markArriving} has been called. */
+  public long arrivals() {
+    return arrivals;
   }
 
   /**

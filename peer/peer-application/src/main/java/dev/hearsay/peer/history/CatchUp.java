@@ -116,6 +116,9 @@ public final class CatchUp implements FetchTarget {
   /** Whether the peers have denied that block to gossip. */
   private boolean isDenied;
 
+  /** The follower's arrivals that have already counted as progress. */
+  private long arrivals;
+
   private boolean hasFetched;
 
   /** Creates an instance that does nothing until {@link #start} is called. */
@@ -177,7 +180,8 @@ public final class CatchUp implements FetchTarget {
           .names(isAdmitted() ? sources.peersAbove(height) : peers(height), usesOrderers())
           .forEach(name -> denials.putIfAbsent(name, false));
     }
-    if (follower.pollArriving()) {
+    if (arrivals != follower.arrivals()) {
+      arrivals = follower.arrivals();
       progressNanos = now.elapsedNanos();
       follower.waitFor("");
     } else if (maySkipToJoinBlock() && isGapPermanent()) {

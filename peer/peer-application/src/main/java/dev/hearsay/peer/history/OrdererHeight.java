@@ -191,8 +191,7 @@ public final class OrdererHeight {
 
   private void check() {
     ports.loop().after(CHECK_INTERVAL, this::check);
-    if (phase == Phase.WATCHING
-        && (ledger.height() != firstHeight || follower.hasSeenLargeBlock())) {
+    if (phase == Phase.WATCHING && (ledger.height() != firstHeight || follower.arrivals() > 0)) {
       beginAsking();
     }
     settleIfIdle();
