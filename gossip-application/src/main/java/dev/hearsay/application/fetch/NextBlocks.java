@@ -11,25 +11,20 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 
 /** Passes fetched blocks to a follower as its next blocks. Confined to the follower's loop. */
-public final class NextBlocks implements FetchTarget {
+public abstract class NextBlocks implements FetchTarget {
   private final Follower follower;
   private final FetchedBlockVerifier verifier;
-  private final BooleanSupplier isNeeded;
 
-  /** Creates a target that asks for blocks while {@code isNeeded} returns true. */
-  public NextBlocks(
-      ChannelId channel, MessageCryptoService crypto, Follower follower, BooleanSupplier isNeeded) {
+  protected NextBlocks(ChannelId channel, MessageCryptoService crypto, Follower follower) {
     this.follower = follower;
     this.verifier = new FetchedBlockVerifier(channel, crypto, follower);
-    this.isNeeded = isNeeded;
   }
 
-  @Override
-  public boolean prepare() {
-    return next().isPresent() && isNeeded.getAsBoolean();
+  /** Returns whether a block was rejected for its previous hash. */
+  protected boolean isFork(long number, Bytes block) {
+    return verifier.hasWrongPreviousHash(number, block);
   }
 
   @Override

@@ -76,18 +76,7 @@ public record NodePorts(
 
   /** Returns a copy with another listener. */
   public NodePorts withMetrics(GossipMetrics other) {
-    return new NodePorts(
-        comm,
-        codec,
-        crypto,
-        advisor,
-        channels,
-        tls,
-        other,
-        compressor,
-        strategy,
-        logger,
-        blockFormat);
+    return with(other, strategy, logger, blockFormat);
   }
 
   /** Returns a copy with another compressor. */
@@ -97,40 +86,26 @@ public record NodePorts(
 
   /** Returns a copy with a push strategy that overrides the one in the settings. */
   public NodePorts withStrategy(StrategyProvider other) {
-    return new NodePorts(
-        comm,
-        codec,
-        crypto,
-        advisor,
-        channels,
-        tls,
-        metrics,
-        compressor,
-        other,
-        logger,
-        blockFormat);
+    return with(metrics, other, logger, blockFormat);
   }
 
   /** Returns a copy whose event log goes to the given logger. */
   public NodePorts withLogger(Logger other) {
-    return new NodePorts(
-        comm,
-        codec,
-        crypto,
-        advisor,
-        channels,
-        tls,
-        metrics,
-        compressor,
-        strategy,
-        other,
-        blockFormat);
+    return with(metrics, strategy, other, blockFormat);
   }
 
   /** Returns a copy with which followed channels read their blocks in the given format. */
   public NodePorts withBlockFormat(BlockFormat other) {
+    return with(metrics, strategy, logger, other);
+  }
+
+  private NodePorts with(
+      GossipMetrics events,
+      @Nullable StrategyProvider push,
+      @Nullable Logger log,
+      @Nullable BlockFormat format) {
     return new NodePorts(
-        comm, codec, crypto, advisor, channels, tls, metrics, compressor, strategy, logger, other);
+        comm, codec, crypto, advisor, channels, tls, events, compressor, push, log, format);
   }
 
   /**

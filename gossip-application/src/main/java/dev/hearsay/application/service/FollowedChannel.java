@@ -34,7 +34,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -163,9 +162,15 @@ public final class FollowedChannel {
    */
   private BatchFetcher newReadmission(LoopScope own) {
     FetchPorts ports = new FetchPorts(own, node, shared.memory());
-    BooleanSupplier isNeeded = () -> !configurations.isMember() && store.isDurable();
+    NextBlocks target =
+        new NextBlocks(node.channel(), shared.crypto(), follower) {
+          @Override
+          public boolean prepare() {
+            return !configurations.isMember() && store.isDurable() && next().isPresent();
+          }
+        };
     return new BatchFetcher(
-        new NextBlocks(node.channel(), shared.crypto(), follower, isNeeded),
+        target,
         List.of(new PeerSource(ports, _ -> localPeers())),
         new Semaphore(1),
         ports);

@@ -2,6 +2,7 @@
 
 package dev.hearsay.peer.history;
 
+import dev.hearsay.application.fetch.NextBlocks;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
@@ -56,7 +57,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Confined to the follower's loop.
  */
-public final class CatchUp implements FetchTarget {
+public final class CatchUp extends NextBlocks {
 
   /** The advice for a block that exceeds the transport's limit. */
   public static final String RAISE_LIMIT =
@@ -91,7 +92,6 @@ public final class CatchUp implements FetchTarget {
   private final Follower follower;
   private final HistoryPorts ports;
   private final Sources sources;
-  private final FetchedBlockVerifier verifier;
   private final BatchFetcher fetcher;
   private final OwnCertificate certificate = new OwnCertificate();
 
@@ -123,11 +123,11 @@ public final class CatchUp implements FetchTarget {
 
   /** Creates an instance that does nothing until {@link #start} is called. */
   public CatchUp(ChannelLedger ledger, Follower follower, HistoryPorts ports) {
+    super(ports.gossip().channel(), ports.crypto(), follower);
     this.ledger = ledger;
     this.follower = follower;
     this.ports = ports;
     this.sources = new Sources(ledger, ports);
-    this.verifier = new FetchedBlockVerifier(ports.gossip().channel(), ports.crypto(), follower);
     this.fetcher =
         new BatchFetcher(
             this,
@@ -407,11 +407,6 @@ public final class CatchUp implements FetchTarget {
     return !isAdmitted() || (isNeeded && hasLaterBlocks());
   }
 
-  @Override
-  public OptionalLong next() {
-    return follower.isWaitingForNode() ? OptionalLong.empty() : OptionalLong.of(ledger.height());
-  }
-
   private boolean isAdmitted() {
     if (!ledger.isMember()) {
       return false;
@@ -421,22 +416,14 @@ public final class CatchUp implements FetchTarget {
   }
 
   @Override
-  public BlockRange range(long count) {
-    return new BlockRange(ledger.height(), ledger.height() + count);
-  }
-
-  @Override
   public Verdict accept(long number, Bytes block, String source) {
-    Optional<String> problem = verifier.problemWith(number, block);
-    if (problem.isPresent()) {
-      boolean isFork = verifier.hasWrongPreviousHash(number, block);
-      rejected(number, isFork ? Rejection.WRONG_PREVIOUS_HASH : Rejection.BAD_BLOCK);
-      return new Verdict.Rejected(Rejection.BAD_BLOCK, problem.get());
+    Verdict verdict = super.accept(number, block, source);
+    if (verdict instanceof Verdict.Rejected) {
+      rejected(number, isFork(number, block) ? Rejection.WRONG_PREVIOUS_HASH : Rejection.BAD_BLOCK);
+    } else {
+      hasFetched = true;
     }
-    hasFetched = true;
-    follower.add(new Item(number, block));
-    follower.forceSoon();
-    return new Verdict.Stored();
+    return verdict;
   }
 
   @Override
