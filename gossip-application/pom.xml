@@ -57,7 +57,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the fixture of the acceptance tests, and the event loop in virtual time, with the tests of the peer. -->
+        <!-- Shares the fixture of the acceptance tests, the event loop in virtual time, and the faults of a store with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -72,6 +72,9 @@
                 <include>**/RunningNodes$*.class</include>
                 <include>**/ManualLoop.class</include>
                 <include>**/ManualLoop$*.class</include>
+                <include>**/ChannelLogChaosTest.class</include>
+                <include>**/ChannelLogChaosTest$*.class</include>
+                <include>**/UnreliableStore.class</include>
                 <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->

@@ -1,25 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.bootstrap.howto;
+package dev.hearsay.application.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.service.ChannelLog;
-import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.ChannelStore;
-import example.FileStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,26 +22,24 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever happens, each consumer has a prefix of the chain, and all of it once the faults end. */
 @Tag("slow")
 @Timeout(600)
-class ChannelLogChaosTest {
+public class ChannelLogChaosTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final OrgId ORG = new OrgId("Org1MSP");
   private static final OrgId OTHER_ORG = new OrgId("Org2MSP");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final NodeSettings FASTER = NodeSettings.defaults().faster(20);
   private static final int STEPS = 120;
 
-  @AutoClose private final Closer closer = new Closer();
-  private final MemoryNodes nodes = new MemoryNodes();
-  private final ChannelConfig config = nodes.authority.newChannel(CHANNEL, ORG, OTHER_ORG);
+  private final RunningNodes nodes = new RunningNodes();
+  private final ChannelConfig config = nodes.authority().newChannel(CHANNEL, ORG, OTHER_ORG);
   private final List<Bytes> chain = new CopyOnWriteArrayList<>();
   private final Queue<String> violations = new ConcurrentLinkedQueue<>();
 
@@ -71,10 +63,10 @@ class ChannelLogChaosTest {
 
     private void start() throws Exception {
       store = new UnreliableStore(disk.call());
-      node = nodes.start(name, org, NodeSettings.defaults().faster(20), event -> {});
+      node = nodes.node(name).org(org).withExternalEndpoint().settings(FASTER).start();
       log = node.follow(config, store, this::consume);
       for (String other : List.of("writer", "reader")) {
-        node.connect(new Seed.Anchor(Endpoint.of(other, 7051), ORG));
+        node.connect(new Seed.Anchor(RunningNodes.external(other), ORG));
       }
     }
 
@@ -100,17 +92,19 @@ class ChannelLogChaosTest {
     }
   }
 
+  /** Returns a function that opens a node's store, with whatever the store has made durable. */
+  protected Callable<ChannelStore> diskOf(String name) {
+    ChannelStore memory = new InMemoryChannelStore();
+    return () -> memory;
+  }
+
   @ParameterizedTest
-  @CsvSource({"1, false", "2, true", "3, false", "4, true"})
-  void consumersGetTheChainOnceAndInOrder(long seed, boolean isOnDisk, @TempDir Path directory)
-      throws Exception {
+  @ValueSource(longs = {1, 3})
+  protected void consumersGetTheChainOnceAndInOrder(long seed) throws Exception {
     Random random = new Random(seed);
     List<Member> members = new ArrayList<>();
     for (String name : List.of("writer", "reader", "second", "guest")) {
-      ChannelStore memory = new InMemoryChannelStore();
-      Callable<ChannelStore> disk =
-          () -> isOnDisk ? closer.register(new FileStore(directory.resolve(name))) : memory;
-      members.add(new Member(name, name.equals("guest") ? OTHER_ORG : ORG, disk));
+      members.add(new Member(name, name.equals("guest") ? OTHER_ORG : ORG, diskOf(name)));
     }
     try (nodes) {
       for (int step = 0; step < STEPS; step++) {
@@ -120,7 +114,7 @@ class ChannelLogChaosTest {
           case 1 -> member.isConsumerFailing = random.nextBoolean();
           case 2 -> member.store.setFailing(random.nextBoolean());
           case 3 ->
-              nodes.network.separate(
+              nodes.network().separate(
                   member.name, member.name.equals("writer") ? "reader" : "writer");
           case 4 -> heal(members);
           default -> publishNext(members.getFirst());
@@ -135,7 +129,7 @@ class ChannelLogChaosTest {
     int number = (int) writer.log.height();
     if (number > chain.size()) {
       Bytes previous = chain.isEmpty() ? Bytes.EMPTY : chain.getLast();
-      chain.add(nodes.authority.newBlock(CHANNEL, number, previous, Bytes.utf8("entry")));
+      chain.add(nodes.authority().newBlock(CHANNEL, number, previous, Bytes.utf8("entry")));
     }
     try {
       writer.log.publish(number, chain.get(number - 1));
@@ -145,7 +139,7 @@ class ChannelLogChaosTest {
   }
 
   private void heal(List<Member> members) {
-    nodes.network.rejoinAll();
+    nodes.network().rejoinAll();
     for (Member member : members) {
       member.isConsumerFailing = false;
       member.store.setFailing(false);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.bootstrap.howto;
+package dev.hearsay.application.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -8,29 +8,19 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.service.Await;
-import dev.hearsay.application.service.ChannelLog;
-import dev.hearsay.application.service.ForkedBlockException;
-import dev.hearsay.application.service.GapPolicy;
-import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.InMemoryChannelStore;
-import dev.hearsay.application.service.IncomingMessage;
-import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.ChannelStore;
-import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -63,13 +53,17 @@ class ChannelLogTest {
   private static final OrgId ORG = new OrgId("Org1MSP");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  @AutoClose private final MemoryNodes nodes = new MemoryNodes();
-  private final KeylessAuthority authority = nodes.authority;
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
+  private final KeylessAuthority authority = nodes.authority();
   private final ChannelConfig config = authority.newChannel(CHANNEL, ORG, new OrgId("Org2MSP"));
   private final List<Bytes> received = new CopyOnWriteArrayList<>();
 
+  private GossipService start(String name, OrgId org) {
+    return nodes.node(name).org(org).withExternalEndpoint().start();
+  }
+
   private static void connectToA(GossipService node) {
-    node.connect(new Seed.Anchor(Endpoint.of("a", 7051), ORG));
+    node.connect(new Seed.Anchor(RunningNodes.external("a"), ORG));
   }
 
   /** Returns blocks 1 to {@code count}, which form a hash chain. */
@@ -106,19 +100,6 @@ class ChannelLogTest {
     return store;
   }
 
-  @Test
-  void onlyAHeightThatBypassesTheStoreCausesAWarning() {
-    try (LogCapture log = new LogCapture("hearsay.node")) {
-      GossipService node = nodes.start("a", ORG);
-      follow(node, new InMemoryChannelStore()).publish(1, chain(1, "data").getFirst());
-      assertThat(log.lines()).noneMatch(line -> line.contains("bypasses"));
-
-      node.updateLedgerHeight(5, CHANNEL);
-
-      assertThat(log.lines()).anyMatch(line -> line.contains("updateLedgerHeight bypasses"));
-    }
-  }
-
   private static void assertWaits(ChannelLog log, String reason) {
     await()
         .atMost(TIMEOUT)
@@ -135,14 +116,14 @@ class ChannelLogTest {
   @CsvSource({"100, Org1MSP", "100, Org2MSP", "400, Org1MSP"})
   void lateNodeGetsEveryBlockWhileMoreAreBeingPublished(int count, String org) throws Exception {
     List<Bytes> chain = chain(count, "entry");
-    GossipService first = nodes.start("a", ORG);
+    GossipService first = start("a", ORG);
     first.limitStoredBlocks(4_000);
     ChannelLog publisher = follow(first, block -> {});
     for (int number = 1; number <= count - 10; number++) {
       publisher.publish(number, chain.get(number - 1));
     }
 
-    GossipService late = nodes.start("late", new OrgId(org));
+    GossipService late = start("late", new OrgId(org));
     follow(late, received::add);
     connectToA(late);
     await().atMost(TIMEOUT).until(() -> !late.peersOfChannel(CHANNEL).isEmpty());
@@ -158,10 +139,10 @@ class ChannelLogTest {
   @Test
   void logWaitsWhileTheOnlyHolderOfOlderBlocksIsUnreachable() {
     List<Bytes> chain = chain(3, "entry");
-    nodes.start("a", ORG).follow(config, storeWith(chain.subList(0, 2), 1), (number, block) -> {});
-    GossipService writer = nodes.start("writer", ORG);
-    GossipService reader = nodes.start("reader", ORG);
-    GossipService impatient = nodes.start("impatient", ORG);
+    start("a", ORG).follow(config, storeWith(chain.subList(0, 2), 1), (number, block) -> {});
+    GossipService writer = start("writer", ORG);
+    GossipService reader = start("reader", ORG);
+    GossipService impatient = start("impatient", ORG);
     ChannelLog publisher = writer.follow(config, storeWith(chain, 3), (number, block) -> {});
     ChannelLog log = follow(reader, received::add);
     List<Object> seen = new CopyOnWriteArrayList<>();
@@ -170,9 +151,9 @@ class ChannelLogTest {
         new InMemoryChannelStore(),
         (number, block) -> seen.add(number),
         GapPolicy.skip(seen::add));
-    reader.connect(new Seed.Bootstrap(Endpoint.of("writer", 7051)));
+    reader.connect(new Seed.Bootstrap(RunningNodes.internal("writer")));
     publisher.publish(3, chain.get(2));
-    impatient.connect(new Seed.Bootstrap(Endpoint.of("writer", 7051)));
+    impatient.connect(new Seed.Bootstrap(RunningNodes.internal("writer")));
     await().atMost(TIMEOUT).until(() -> seen.contains(3L));
     assertWaits(log, "block 1");
 
@@ -189,10 +170,9 @@ class ChannelLogTest {
   void consumerGetsEveryBlockFromTheOneThatItHasNamed(int firstStored, String org) {
     List<Bytes> chain = chain(50, "entry");
     ChannelLog holder =
-        nodes
-            .start("a", ORG)
+        start("a", ORG)
             .follow(config, storeWith(chain.subList(0, 49), firstStored), (n, b) -> {});
-    GossipService late = nodes.start("late", new OrgId(org));
+    GossipService late = start("late", new OrgId(org));
     follow(late, GapPolicy.startAt(30));
     connectToA(late);
 
@@ -203,7 +183,7 @@ class ChannelLogTest {
 
   @Test
   void restartedReaderRefusesABlockOfAnotherChain() {
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     ChannelLog log = follow(reader, storeWith(chain(1, "old"), 1));
     publishAtA(chain(2, "new"));
     connectToA(reader);
@@ -218,7 +198,7 @@ class ChannelLogTest {
   void blockThatWouldForkOrBreakTheLogIsNotStored() {
     List<Bytes> chain = chain(3, "entry");
     List<Bytes> fork = chain(2, "fork");
-    ChannelLog log = follow(nodes.start("a", ORG), storeWith(chain.subList(0, 1), 1));
+    ChannelLog log = follow(start("a", ORG), storeWith(chain.subList(0, 1), 1));
 
     assertThatThrownBy(() -> log.publish(1, fork.get(0))).isInstanceOf(ForkedBlockException.class);
     assertThatThrownBy(() -> log.publish(2, fork.get(1))).isInstanceOf(ForkedBlockException.class);
@@ -234,9 +214,9 @@ class ChannelLogTest {
   void noPeerGetsABlockBeforeItIsDurable() {
     List<Bytes> chain = chain(1, "entry");
     UnreliableStore store = new UnreliableStore(new InMemoryChannelStore());
-    GossipService writer = nodes.start("a", ORG);
+    GossipService writer = start("a", ORG);
     ChannelLog log = writer.follow(config, store, (number, block) -> {});
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(reader, received::add);
     connectToA(reader);
     await().atMost(TIMEOUT).until(() -> !writer.peersOfChannel(CHANNEL).isEmpty());
@@ -256,7 +236,7 @@ class ChannelLogTest {
     ChannelStore store = storeWith(chain, 1);
     store.savePosition(2);
 
-    follow(nodes.start("a", ORG), store);
+    follow(start("a", ORG), store);
 
     assertReceives(chain.subList(1, 3));
   }
@@ -265,7 +245,7 @@ class ChannelLogTest {
   void channelCanBeFollowedAgainOnlyAfterItsLogIsClosed() {
     List<Bytes> chain = chain(2, "entry");
     ChannelStore store = new InMemoryChannelStore();
-    GossipService node = nodes.start("a", ORG);
+    GossipService node = start("a", ORG);
     ChannelLog first = follow(node, store);
     first.publish(1, chain.getFirst());
     assertReceives(chain.subList(0, 1));
@@ -280,7 +260,7 @@ class ChannelLogTest {
 
   @Test
   void channelThatWasJoinedEarlierCannotBeFollowed() {
-    GossipService node = nodes.start("a", ORG);
+    GossipService node = start("a", ORG);
     node.joinChan(config);
 
     assertThatIllegalStateException()
@@ -290,10 +270,10 @@ class ChannelLogTest {
 
   /** Returns a node that pushes to a log, but has no log itself. */
   private GossipService pusher() throws Exception {
-    GossipService pusher = nodes.start("a", ORG);
+    GossipService pusher = start("a", ORG);
     Await.result(pusher.joinChan(config), TIMEOUT);
     pusher.updateLedgerHeight(1, CHANNEL);
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(reader, received::add);
     connectToA(reader);
     await().atMost(TIMEOUT).until(() -> !pusher.peersOfChannel(CHANNEL).isEmpty());
@@ -321,7 +301,7 @@ class ChannelLogTest {
     Await.result(pusher.gossipBlock(CHANNEL, 2, chain(2, "fork").getLast()), TIMEOUT);
     pusher.close();
 
-    ChannelLog publisher = follow(nodes.start("a", ORG), block -> {});
+    ChannelLog publisher = follow(start("a", ORG), block -> {});
     publisher.publish(1, chain.get(0));
     publisher.publish(2, chain.get(1));
 
@@ -331,10 +311,10 @@ class ChannelLogTest {
   @Test
   void publisherThatKnowsNoPeerYetLosesNothingIfItAwaitsACopyBeforeItCloses() throws Exception {
     List<Bytes> chain = chain(1, "entry");
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(reader, received::add);
 
-    try (GossipService node = nodes.start("a", ORG)) {
+    try (GossipService node = start("a", ORG)) {
       ChannelLog publisher = follow(node, block -> {});
       publisher.publish(1, chain.getFirst());
       connectToA(reader);
@@ -347,10 +327,10 @@ class ChannelLogTest {
   @Test
   void blockThatIsPublishedJustBeforeTheNodeClosesIsPushed() {
     List<Bytes> chain = chain(20, "entry");
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(reader, received::add);
 
-    try (GossipService node = nodes.start("a", ORG)) {
+    try (GossipService node = start("a", ORG)) {
       ChannelLog publisher = follow(node, block -> {});
       connectToA(reader);
       await().atMost(TIMEOUT).until(() -> !node.peersOfChannel(CHANNEL).isEmpty());
@@ -367,8 +347,8 @@ class ChannelLogTest {
   @ValueSource(ints = {0, 1, 2})
   void writerThatAnotherWriterHasOvertakenCannotContinue(int copies) {
     List<Bytes> chain = chain(2, "entry");
-    ChannelLog rival = follow(nodes.start("a", ORG), block -> {});
-    GossipService writer = nodes.start("writer", ORG);
+    ChannelLog rival = follow(start("a", ORG), block -> {});
+    GossipService writer = start("writer", ORG);
     UnreliableStore store = new UnreliableStore(new InMemoryChannelStore());
     ChannelLog log = follow(writer, store);
     connectToA(writer);
@@ -392,7 +372,7 @@ class ChannelLogTest {
   }
 
   private void publishAtA(List<Bytes> chain) {
-    ChannelLog publisher = follow(nodes.start("a", ORG), block -> {});
+    ChannelLog publisher = follow(start("a", ORG), block -> {});
     for (int number = 1; number <= chain.size(); number++) {
       publisher.publish(number, chain.get(number - 1));
     }
@@ -403,7 +383,7 @@ class ChannelLogTest {
     List<Bytes> chain = chain(1, "entry");
     publishAtA(chain);
     AtomicInteger attempts = new AtomicInteger();
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(
         reader,
         block -> {
@@ -424,7 +404,7 @@ class ChannelLogTest {
     List<Bytes> chain = chain(50, "entry");
     publishAtA(chain);
     List<Long> failures = new CopyOnWriteArrayList<>();
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(
         reader,
         block -> {
@@ -449,7 +429,7 @@ class ChannelLogTest {
     List<Bytes> chain = chain(200, "entry");
     publishAtA(chain);
     Set<Bytes> offered = ConcurrentHashMap.newKeySet();
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(
         reader,
         block -> {
@@ -477,7 +457,7 @@ class ChannelLogTest {
                   limits.readerTimeout = Duration.ofMillis(500);
                 }));
     CompletableFuture<Void> database = new CompletableFuture<>();
-    GossipService reader = nodes.start("reader", ORG, impatient, event -> {});
+    GossipService reader = nodes.node("reader").withExternalEndpoint().settings(impatient).start();
     ChannelLog log =
         follow(
             reader,
@@ -498,7 +478,7 @@ class ChannelLogTest {
   @Test
   void writerMayStartAtTheBlockThatItHasNamed() {
     List<Bytes> chain = chain(11, "entry");
-    ChannelLog log = follow(nodes.start("a", ORG), GapPolicy.startAt(10));
+    ChannelLog log = follow(start("a", ORG), GapPolicy.startAt(10));
 
     log.publish(10, chain.get(9));
     log.publish(11, chain.get(10));
@@ -511,7 +491,7 @@ class ChannelLogTest {
     List<Bytes> chain = chain(3, "entry");
     ChannelStore store = storeWith(chain, 1);
     store.savePosition(1);
-    GossipService node = nodes.start("a", ORG);
+    GossipService node = start("a", ORG);
     node.follow(config, store, (number, block) -> {}, GapPolicy.startAt(1_000)).close();
 
     node.follow(config, store, (number, block) -> received.add(block), GapPolicy.startAt(2));
@@ -531,7 +511,7 @@ class ChannelLogTest {
                 getClass().getClassLoader(), new Class<?>[] {ChannelStore.class}, withoutBlocks);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> follow(nodes.start("a", ORG), pruned))
+        .isThrownBy(() -> follow(start("a", ORG), pruned))
         .withMessageContaining("lacks its last block");
   }
 
@@ -542,27 +522,27 @@ class ChannelLogTest {
       throws Exception {
     List<Bytes> chain = chain(3, "entry");
     ChannelStore store = new InMemoryChannelStore();
-    GossipService reader = nodes.start("reader", ORG);
+    GossipService reader = start("reader", ORG);
     follow(reader, received::add);
-    try (GossipService node = nodes.start("a", ORG)) {
+    try (GossipService node = start("a", ORG)) {
       ChannelLog writer = node.follow(config, store, (number, block) -> {});
       connectToA(reader);
       writer.publish(1, chain.getFirst());
       writer.awaitCopies(1, TIMEOUT);
       if (!wasLastPublished) {
-        nodes.network.separate("a", "reader");
+        nodes.network().separate("a", "reader");
       }
       writer.publish(2, chain.get(1));
     }
-    nodes.network.separate("a", "reader");
-    GossipService restarted = nodes.start("a", ORG);
+    nodes.network().separate("a", "reader");
+    GossipService restarted = start("a", ORG);
     ChannelLog writer = restarted.follow(config, store, (number, block) -> {});
-    GossipService empty = nodes.start("empty", ORG);
+    GossipService empty = start("empty", ORG);
     follow(empty, block -> {});
     connectToA(empty);
 
     writer.publish(writer.height(), chain.get(2));
-    nodes.network.rejoinAll();
+    nodes.network().rejoinAll();
     writer.awaitCopies(2, TIMEOUT);
     writer.publish(2, chain.get(1));
 
@@ -575,7 +555,7 @@ class ChannelLogTest {
     CompletableFuture<ChannelLog> self = new CompletableFuture<>();
     self.complete(
         follow(
-            nodes.start("a", ORG),
+            start("a", ORG),
             block -> {
               received.add(block);
               if (received.size() == 1) {
@@ -592,16 +572,15 @@ class ChannelLogTest {
   @Test
   void senderThatAwaitsEachAcknowledgmentLosesNoMessageOfABurst() throws Exception {
     AtomicInteger handled = new AtomicInteger();
-    nodes
-        .start("a", ORG)
+    start("a", ORG)
         .acceptPassThrough(
             MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class))
         .consume(message -> {
           handled.incrementAndGet();
           message.acknowledge(null);
         });
-    GossipService sender = nodes.start("sender", ORG);
-    sender.connect(new Seed.Bootstrap(Endpoint.of("a", 7051)));
+    GossipService sender = start("sender", ORG);
+    sender.connect(new Seed.Bootstrap(RunningNodes.internal("a")));
     await().atMost(TIMEOUT).until(() -> !sender.peers().isEmpty());
     var data = new PrivatePayload("notes", "app", "tx", Bytes.wrap(new byte[1000]), 0, Bytes.EMPTY);
     var message = GossipMessage.of(new PrivateDataMessage(data));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.bootstrap.howto;
+package dev.hearsay.application.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
