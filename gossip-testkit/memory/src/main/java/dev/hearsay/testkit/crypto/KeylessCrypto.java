@@ -208,14 +208,22 @@ public final class KeylessCrypto
   public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
     Past earlier = past.get(channel);
     Channel config = earlier == null ? channels.get(channel) : earlier.config();
-    List<ValidatedIdentity> members =
-        config == null
-            ? List.of()
-            : signatures.stream()
-                .flatMap(signed -> memberThatSigned(config, signed).stream())
-                .distinct()
-                .toList();
-    return Optional.of(new KeylessSigners(authority, members));
+    return Optional.of(
+        config == null ? new KeylessSigners(authority, List.of()) : signersIn(config, signatures));
+  }
+
+  @Override
+  public Optional<Signers> signersUnder(ChannelConfig config, List<SignedData> signatures) {
+    return Optional.of(signersIn(Channel.of(config), signatures));
+  }
+
+  private Signers signersIn(Channel config, List<SignedData> signatures) {
+    return new KeylessSigners(
+        authority,
+        signatures.stream()
+            .flatMap(signed -> memberThatSigned(config, signed).stream())
+            .distinct()
+            .toList());
   }
 
   private Optional<ValidatedIdentity> memberThatSigned(Channel config, SignedData signed) {

@@ -151,6 +151,22 @@ final class FollowedUpdatesTest {
     assertThat(received).containsOnly(joinConfig(3));
   }
 
+  /** The update needs the signature of the organization that it removes. */
+  @Test
+  void updateThatTheApplicationHasAlreadyJoinedWithIsStillAccepted() {
+    order(Kind.TRANSACTIONS, Kind.REMOVED_ORGANIZATION, Kind.TRANSACTIONS);
+    start("a").follow(joinConfig(0), storeWith(LongStream.of(1, 2, 3)), (_, _) -> {});
+    GossipService node = start("b");
+    ChannelLog log = follow(node, 0);
+    done(node.joinChan(joinConfig(2)));
+
+    nodes.connectAll();
+
+    awaitUntil(() -> received.size() == 3 || log.waiting().orElse("").contains("rejected"));
+    assertThat(received).containsExactly(1L, 2L, 3L);
+    assertThat(configOf(node)).isEqualTo(joinConfig(2));
+  }
+
   @Test
   void channelStopsAtARefusedUpdateAndSaysWhy() {
     order(Kind.TRANSACTIONS, Kind.UNAUTHORIZED_UPDATE);
