@@ -42,6 +42,9 @@ public final class KeylessConfig {
   private static final String ADMINS = "Admins";
   private static final String MSP = "MSP";
 
+  /** Separates the ID in an MSP value from the revocation list, if there is one. */
+  private static final String REVOKES = " revokes ";
+
   /**
    * The configuration value that holds an application organization's anchor peers or an orderer
    * organization's addresses.
@@ -81,6 +84,14 @@ public final class KeylessConfig {
     String path = path(APPLICATION, org);
     long version = nextVersion(valueName(path, ENDPOINTS));
     return next(List.of(value(path, ENDPOINTS, version, text(anchors))));
+  }
+
+  /** Replaces a member organization's revocation list with the identities of the given names. */
+  public KeylessConfig withRevoked(OrgId org, List<String> names) {
+    String path = path(APPLICATION, org);
+    String text = org.mspId() + REVOKES + String.join(" ", names);
+    long version = nextVersion(valueName(path, MSP));
+    return next(List.of(value(path, MSP, version, names.isEmpty() ? org.mspId() : text)));
   }
 
   /** Adds a member organization without anchor peers. */
@@ -202,7 +213,7 @@ public final class KeylessConfig {
         .map(group ->
             new Organization(
                 new OrgId(mspId(group)),
-                Bytes.EMPTY,
+                mspOf(group),
                 parent.equals(APPLICATION) ? endpoints(group) : List.of(),
                 List.of()))
         .toList();
@@ -222,7 +233,18 @@ public final class KeylessConfig {
   }
 
   String mspId(String group) {
-    return textOf(require(valueName(group, MSP)));
+    return mspFields(group)[0];
+  }
+
+  private Bytes mspOf(String group) {
+    String[] fields = mspFields(group);
+    return fields.length == 1
+        ? Bytes.EMPTY
+        : new KeylessMsp(KeylessIdentity.FIRST_CA, List.of(fields[1].split(" ", -1))).serialized();
+  }
+
+  private String[] mspFields(String group) {
+    return textOf(require(valueName(group, MSP))).split(REVOKES, -1);
   }
 
   static String textOf(ConfigElement element) {

@@ -2,20 +2,26 @@
 package dev.hearsay.testkit.crypto;
 
 import dev.hearsay.domain.id.Bytes;
+import java.util.List;
 
 /**
  * An organization's MSP in a channel configuration. An empty byte string denotes the initial CA.
  *
  * @param ca the number of the only trusted CA
+ * @param revoked the names of the identities that the channel has revoked
  */
-record KeylessMsp(int ca) {
+record KeylessMsp(int ca, List<String> revoked) {
 
   static final KeylessMsp FIRST = new KeylessMsp(KeylessIdentity.FIRST_CA);
 
   private static final String PREFIX = "keyless CA ";
 
+  KeylessMsp(int ca) {
+    this(ca, List.of());
+  }
+
   Bytes serialized() {
-    return Bytes.utf8(PREFIX + ca);
+    return Bytes.utf8(PREFIX + ca + (revoked.isEmpty() ? "" : " " + String.join(" ", revoked)));
   }
 
   boolean hasIssued(KeylessIdentity identity) {
@@ -35,6 +41,7 @@ record KeylessMsp(int ca) {
     if (!text.startsWith(PREFIX)) {
       throw new IllegalArgumentException("'" + text + "' does not name a CA");
     }
-    return new KeylessMsp(Integer.parseInt(text.substring(PREFIX.length())));
+    List<String> words = List.of(text.substring(PREFIX.length()).split(" ", -1));
+    return new KeylessMsp(Integer.parseInt(words.getFirst()), words.subList(1, words.size()));
   }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessConfig;
 import dev.hearsay.testkit.crypto.KeylessTransaction;
 import dev.hearsay.testkit.simulation.BlockContent;
+import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,6 +70,9 @@ public final class OrderedChain {
   /** The configurations that take effect, keyed by block number. */
   private final NavigableMap<Long, ChannelConfig> configurations = new TreeMap<>();
 
+  /** The names of the revoked nodes, keyed by the block from which they are revoked. */
+  private final NavigableMap<Long, List<String>> revocations = new TreeMap<>();
+
   private final Set<Bytes> forgeries = new HashSet<>();
   private final HungOrderer hungOrderer = new HungOrderer();
   private int firewallResets;
@@ -102,6 +106,7 @@ public final class OrderedChain {
     this.config = KeylessConfig.genesis(channel, members, ordererOrg());
     append(KeylessTransaction.genesis(authority, orderer(), config));
     configurations.put(0L, config.toChannelConfig());
+    revocations.put(0L, List.of());
   }
 
   // ---- creating blocks
@@ -140,6 +145,13 @@ public final class OrderedChain {
     if (kind == Kind.UNAUTHORIZED_UPDATE) {
       firstUnauthorized = Math.min(firstUnauthorized, newest());
     }
+  }
+
+  /** Creates an update that revokes exactly the given nodes of the first organization. */
+  void revoke(List<String> nodes) {
+    OrgId org = founders.getFirst();
+    adopt(config.withRevoked(org, nodes), List.of(org));
+    revocations.put(newest(), List.copyOf(nodes));
   }
 
   private void adopt(KeylessConfig next, List<OrgId> signers) {
@@ -262,6 +274,13 @@ public final class OrderedChain {
   /** Returns whether an organization is a member as of the latest block. */
   public boolean hasMember(OrgId org) {
     return config.members().contains(org);
+  }
+
+  /** Returns whether the configuration in effect after a block lets a node read the channel. */
+  boolean admits(long number, SimulatedNode node) {
+    return !revocations.floorEntry(number).getValue().contains(node.name())
+        && configurations.floorEntry(number).getValue().applicationOrgs().stream()
+            .anyMatch(member -> member.org().equals(node.org()));
   }
 
   /**
