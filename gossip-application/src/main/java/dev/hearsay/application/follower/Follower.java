@@ -8,6 +8,7 @@ import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.RequiredBlocks;
@@ -382,6 +383,8 @@ public final class Follower {
       }
       case CommitTarget.Discarded(String reason) -> {
         buffer.discard(item, height());
+        // Otherwise, the node would serve this block to its peers, and reject the valid one.
+        var _ = gossip.request(new Command.WithdrawBlock(gossip.channel(), item.number()));
         reportRejection(reason);
       }
     }

@@ -10,7 +10,6 @@ import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.CommitTarget;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.follower.RefusedBlockException;
-import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
@@ -155,7 +154,6 @@ public final class StoreTarget implements CommitTarget {
     Optional<String> problem = configurations.blocks().problemWith(number, block, link, this);
     if (problem.isPresent()) {
       discarded = number;
-      var _ = node.request(new Command.WithdrawBlock(node.channel(), number));
       return new Discarded("block %s: %s".formatted(Long.toUnsignedString(number), problem.get()));
     }
     if (contradictsJoinBlock(number, link)) {
