@@ -48,7 +48,11 @@ public final class BlockJudge {
 
   /** Has the blocks that have arrived so far verified again, because the configuration changes. */
   public void requireReverification() {
-    long proven = node.view().channel(node.channel()).map(ChannelView::provenHeight).orElse(0L);
-    staleBelow = higher(staleBelow, proven);
+    // This includes a channel that the update has made the node leave.
+    for (ChannelView view : node.view().channels()) {
+      if (view.channel().equals(node.channel())) {
+        staleBelow = higher(staleBelow, view.provenHeight());
+      }
+    }
   }
 }
