@@ -51,9 +51,15 @@ public record StorePublisher(
               "it has %s bytes, but a node with this heap accepts at most %s"
                   .formatted(block.length(), limit)));
     }
-    if (crypto.verifyBlock(channel, number, block) instanceof BlockVerdict.Refused(String detail)) {
+    if (crypto.verifyBlock(channel, number, block) instanceof BlockVerdict.Refused(String detail)
+        && !isAppended(number, block)) {
       throw new IllegalArgumentException(notPublished(number, detail));
     }
+  }
+
+  /** A block may be published again, although an update has since removed its signer. */
+  private boolean isAppended(long number, Bytes block) {
+    return CompletableFuture.supplyAsync(() -> store.has(number, block), loop::call).join();
   }
 
   /**

@@ -213,6 +213,12 @@ public final class StoreTarget implements CommitTarget {
     return isBelow(number, durableHeight) ? store.read(number) : Optional.empty();
   }
 
+  /** Returns whether exactly this block has been appended, even if it is not durable yet. */
+  public boolean has(long number, Bytes block) {
+    return notDurable.stream().anyMatch(it -> it.number() == number && it.block().equals(block))
+        || read(number).filter(block::equals).isPresent();
+  }
+
   /** Returns the last durable block's number plus one. Thread-safe. */
   public long durableHeight() {
     return durableHeight;

@@ -12,19 +12,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A store that can fail, and that loses whatever is not durable when it fails or crashes. */
-final class UnreliableStore implements ChannelStore {
+public final class UnreliableStore implements ChannelStore {
   private final ChannelStore durable;
   private final NavigableMap<Long, Bytes> appended = new TreeMap<>();
   private long position;
   private boolean isFailing;
   private Runnable duringForce = () -> {};
 
-  UnreliableStore(ChannelStore durable) {
+  public UnreliableStore(ChannelStore durable) {
     this.durable = durable;
     this.position = durable.position();
   }
 
-  synchronized void setFailing(boolean fails) {
+  public synchronized void setFailing(boolean fails) {
     isFailing = fails;
   }
 

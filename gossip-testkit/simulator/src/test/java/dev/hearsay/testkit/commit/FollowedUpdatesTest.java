@@ -7,6 +7,7 @@ import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.hearsay.application.acceptance.RunningNodes;
@@ -17,6 +18,7 @@ import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.application.service.UnreliableStore;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -132,6 +134,22 @@ final class FollowedUpdatesTest {
         .withMessageContaining("its configuration is rejected");
     assertThat(log.height()).isEqualTo(3);
     assertThat(log.waiting()).isEmpty();
+  }
+
+  @Test
+  void updateThatRemovesItsOwnSignerMayBePublishedAgainAfterTheStoreHasFailed() {
+    order(Kind.ORDERER_CHANGE);
+    UnreliableStore store = new UnreliableStore(new InMemoryChannelStore());
+    ChannelLog log = follow(start("a"), 0, store, GapPolicy.waitForEveryBlock());
+    store.setFailing(true);
+    assertThatThrownBy(() -> log.publish(1, block(1))).hasMessageContaining("No space");
+    assertThatThrownBy(() -> log.publish(1, block(1))).hasMessageContaining("No space");
+    store.setFailing(false);
+
+    log.publish(1, block(1));
+    log.publish(1, block(1));
+
+    assertThat(log.height()).isEqualTo(2);
   }
 
   @Test
