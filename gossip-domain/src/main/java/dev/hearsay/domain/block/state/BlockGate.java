@@ -36,7 +36,7 @@ public final class BlockGate {
   private final LookAhead lookAhead;
   private final UnverifiedSenders unverified;
   private final Map<Long, Rejection> rejections = BoundedCollections.map(MAX_REMEMBERED);
-  private final Set<PkiId> withUnverifiableHistory = BoundedCollections.set(MAX_REMEMBERED);
+  private final Set<PkiId> withUselessHistory = BoundedCollections.set(MAX_REMEMBERED);
   private BlockAdmission admission = BlockAdmission.ALL;
   private boolean acceptsSkipped;
 
@@ -112,9 +112,8 @@ public final class BlockGate {
 
   /** Records that a peer's copy of a block was rejected, before or after its verification. */
   public void rejected(Rejection reason, PkiId from, long number) {
-    if ((reason == Rejection.BAD_BLOCK || reason == Rejection.EARLY_BLOCK)
-        && isBelow(number, delivered.required().endOfUnwantedHistory())) {
-      withUnverifiableHistory.add(from);
+    if (reason == Rejection.BAD_BLOCK || reason == Rejection.EARLY_BLOCK) {
+      failedToSupply(from, number);
     }
     // Above a gap, a wrong previous hash may be the fault of the predecessor.
     boolean isAwaited =
@@ -122,6 +121,13 @@ public final class BlockGate {
     if (reason != Rejection.KNOWN_BLOCK
         && (number == delivered.height() || (isAwaited && reason != WRONG_PREVIOUS_HASH))) {
       rejections.merge(number, reason, (old, latest) -> old == WRONG_PREVIOUS_HASH ? old : latest);
+    }
+  }
+
+  /** Records that a peer's copy of a block is invalid, or that the peer does not send it. */
+  public void failedToSupply(PkiId peer, long number) {
+    if (isBelow(number, delivered.required().endOfUnwantedHistory())) {
+      withUselessHistory.add(peer);
     }
   }
 
@@ -135,15 +141,13 @@ public final class BlockGate {
   }
 
   /**
-   * Returns the lowest block from {@code start} on that is worth requesting from a peer. Once a
-   * peer's copy of a block in the {@linkplain RequiredBlocks#endOfUnwantedHistory unwanted history}
-   * has failed verification, the peer counts as lacking all of that history. A search for the
+   * Returns the lowest block from {@code start} on that is worth requesting from a peer. Once a peer has {@linkplain #failedToSupply failed to supply} a block in the {@linkplain RequiredBlocks#endOfUnwantedHistory unwanted history}, the peer counts as lacking all of that history. A search for the
    * blocks that can be verified would have no bound, because removed and remaining orderers may
    * have signed in any order.
    */
   public long firstUseful(long start, PkiId peer) {
     long end = delivered.required().endOfUnwantedHistory();
-    return isBelow(start, end) && withUnverifiableHistory.contains(peer) ? end : start;
+    return isBelow(start, end) && withUselessHistory.contains(peer) ? end : start;
   }
 
   /** Records a peer's copy that was not admitted, and returns the detail for its report. */

@@ -315,6 +315,9 @@ public final class TransferPeers {
   /** Records that a peer did not respond in time. */
   void silent(PkiId peer, RemoteStateRequest range, Now now) {
     stored(peer).silent(range, now);
+    if (range.first() == range.last()) {
+      gate.failedToSupply(peer, range.first());
+    }
     lastSpan = stored(peer).span();
   }
 

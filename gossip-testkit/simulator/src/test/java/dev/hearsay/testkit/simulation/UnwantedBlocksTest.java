@@ -156,6 +156,22 @@ class UnwantedBlocksTest {
     }
   }
 
+  /** A Fabric 3 peer with the sample configuration claims a height, but answers no range. */
+  @ParameterizedTest
+  @CsvSource({"2, false", "4, false", "2, true", "4, true"})
+  void silentPeersDoNotHoldUpTheSkipOfUnverifiableHistory(int peers, boolean foreign) {
+    LateJoiner late = new LateJoiner(peers, peers, foreign);
+    var _ = new Application(late, 151, 150);
+    for (SimulatedNode silent : late.peers.subList(1, peers)) {
+      var _ =
+          silent.discardOutbound(
+              sent -> late.simulation.decode(sent).content() instanceof RemoteStateResponse);
+    }
+    serve(late, 160, _ -> true, number -> number > 150);
+
+    late.await(60, () -> late.height > 160);
+  }
+
   @ParameterizedTest
   @CsvSource({"1, false", "3, false", "1, true", "3, true"})
   void historyThatIsVerifiableOnlyInPartIsSkippedAsQuickly(int peers, boolean foreign) {
