@@ -279,8 +279,7 @@ public final class OrderedChain {
   /** Returns whether the configuration in effect after a block lets a node read the channel. */
   boolean admits(long number, SimulatedNode node) {
     return !revocations.floorEntry(number).getValue().contains(node.name())
-        && configurations.floorEntry(number).getValue().applicationOrgs().stream()
-            .anyMatch(member -> member.org().equals(node.org()));
+        && configurations.floorEntry(number).getValue().hasMember(node.org());
   }
 
   /**

@@ -3,11 +3,17 @@ package dev.hearsay.testkit.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.Lane;
+import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
@@ -21,7 +27,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
@@ -37,8 +43,8 @@ final class CommittingNetwork {
   /** The disk speed of the nodes that are added from now on. */
   Duration writeKibibyte = Duration.ZERO;
 
-  private final CommitObserver observer;
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
+  private CommitObserver observer;
 
   /**
    * Creates a channel with no nodes.
@@ -68,18 +74,23 @@ final class CommittingNetwork {
         new SimulationListener() {
           @Override
           public void told(SimulatedNode node, Output output) {
-            committerOf(node).told(output);
+            committerOf(node).ifPresent(committer -> committer.told(output));
           }
 
           @Override
           public void stopped(SimulatedNode node) {
-            committerOf(node).stopped();
+            committerOf(node).ifPresent(SimulatedCommitter::stopped);
           }
         });
   }
 
-  private SimulatedCommitter committerOf(SimulatedNode node) {
-    return Objects.requireNonNull(committers.get(node.name()));
+  private Optional<SimulatedCommitter> committerOf(SimulatedNode node) {
+    return Optional.ofNullable(committers.get(node.name()));
+  }
+
+  /** Replaces the observer of the nodes that are added from now on. */
+  void observeWith(CommitObserver other) {
+    observer = other;
   }
 
   /** Adds a stopped node. It may contact the orderers if its name starts with "leader". */
@@ -99,17 +110,21 @@ final class CommittingNetwork {
     return committer;
   }
 
-  /** Starts a node, with all running nodes of its organization as bootstrap peers. */
+  /** Starts a node and its ledger. */
   SimulatedCommitter start(SimulatedCommitter committer) {
-    SimulatedNode node = committer.node();
+    start(committer.node());
+    committer.start();
+    return committer;
+  }
+
+  /** Starts a node, with all running nodes of its organization as bootstrap peers. */
+  void start(SimulatedNode node) {
     List<SimulatedNode> others =
         simulation.nodes().stream()
             .filter(other -> other.isRunning() && other.org().equals(node.org()))
             .toList();
     node.start();
     others.forEach(other -> simulation.bootstrap(node, other));
-    committer.start();
-    return committer;
   }
 
   /** Starts a node that joins with the genesis block. */
@@ -142,6 +157,15 @@ final class CommittingNetwork {
   void serve(SimulatedCommitter committer, BlockReader reader) {
     simulation.run(Duration.ofMillis(10)); // Lets a node that has just started set its own reader.
     committer.node().serveBlocks(chain.channel(), reader);
+  }
+
+  /** Asks peers for a range of blocks, whatever height they claim. */
+  void request(SimulatedNode from, List<SimulatedNode> peers, long first, long last) {
+    Content range = new Content.RemoteStateRequest(first, last);
+    GossipMessage request = new GossipMessage(1, chain.channel(), TagRules.tagFor(range), range);
+    List<PeerAddress> all =
+        peers.stream().map(peer -> new PeerAddress(peer.pkiId(), peer.org().equals(from.org()) ? peer.self().internalEndpoint() : peer.self().externalEndpoint())).toList();
+    from.command(new Command.Send(chain.channel(), simulation.unsigned(request).envelope(), Lane.of(range), all));
   }
 
   /** Runs until a condition holds, and returns how long that took. */

@@ -4,21 +4,13 @@ package dev.hearsay.testkit.commit;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
-import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.Lane;
-import dev.hearsay.domain.message.TagRules;
-import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.routing.PushSettings;
@@ -173,25 +165,13 @@ final class ExcludedPeerTest {
 
     /** Asks every member for a range, whatever height the member claims. */
     void requestLaterBlocks() {
-      Content range = new Content.RemoteStateRequest(update + 1, update + 3);
-      ChannelId channel = commits.chain.channel();
-      GossipMessage request = new GossipMessage(1, channel, TagRules.tagFor(range), range);
-      List<PeerAddress> all =
-          members.stream()
-              .map(each ->
-                  new PeerAddress(each.node().pkiId(), each.node().self().internalEndpoint()))
-              .toList();
-      excluded
-          .node()
-          .command(
-              new Command.Send(
-                  channel, commits.simulation.unsigned(request).envelope(), Lane.of(range), all));
+      commits.request(excluded.node(), members.stream().map(SimulatedCommitter::node).toList(), update + 1, update + 3);
     }
 
     @Override
     public void sent(SentMessage sent) {
       if (sent.receiver().equals(excluded.node().name())) {
-        numbersIn(sent)
+        SentBlocks.numbersIn(commits.simulation, sent)
             .filter(number -> number > update)
             .forEach(number ->
                 leaks.add(
@@ -202,17 +182,6 @@ final class ExcludedPeerTest {
                             sent.content().getClass().getSimpleName(),
                             sent.message().message().nonce())));
       }
-    }
-
-    private Stream<Long> numbersIn(SentMessage sent) {
-      if (BlockParts.isPartMessage(sent.message().message())
-          && sent.content() instanceof Content.DataUpdate part
-          && commits.simulation.decode(part.data().getFirst()).content()
-              instanceof Content.DataDigest manifest) {
-        return Stream.of(manifest.nonce());
-      }
-      return BlockMessages.blocksIn(commits.simulation.codec(), sent.envelope()).stream()
-          .map(block -> block.number());
     }
 
     /** Rejects one peer as a reader from a sequence number on. */

@@ -7,13 +7,14 @@ import dev.hearsay.application.fetch.BatchMemory;
 import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.application.service.BlockConsumer;
 import dev.hearsay.application.service.FollowedChannel;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.InMemoryChannelStore;
+import dev.hearsay.application.service.UnreliableStore;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelStore;
-import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -27,19 +28,28 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that follows a channel with the production classes, and a store that outlives it. */
 final class FollowedMember implements SimulationListener {
+  static final String STORE_FAILURE = "No space left";
+  static final String CONSUMER_FAILURE = "the database is down";
+
   final SimulatedNode node;
+
+  /** What is durable. */
   final ChannelStore store = new InMemoryChannelStore();
 
   /** The numbers of the blocks that the consumer has had, in all runs. */
   final List<Long> consumed = new ArrayList<>();
 
   boolean isStoreFailing;
+  boolean isConsumerFailing;
+
+  /** Gets each block that the consumer takes. */
+  BlockConsumer observer = (_, _) -> {};
 
   private final Simulation simulation;
   private @Nullable Run run;
 
   /** The state machines of one process. */
-  record Run(SimulatedGossip gossip, FollowedChannel channel) {}
+  record Run(SimulatedGossip gossip, FollowedChannel channel, SimulatedLoop loop, SimulatedLoop consumers, CompletableFuture<Void> started) {}
 
   FollowedMember(Simulation simulation, SimulatedNode node) {
     this.simulation = simulation;
@@ -55,7 +65,7 @@ final class FollowedMember implements SimulationListener {
     var shared =
         new FollowedChannel.Shared(
             new KeylessBlockCodec(simulation.codec()),
-            new KeylessBlockFormat(),
+            new FlaggedBlockFormat(),
             node.crypto(),
             simulation.settings().node().channels().blocks(),
             consumers::execute,
@@ -63,9 +73,17 @@ final class FollowedMember implements SimulationListener {
             new BatchMemory(Long.MAX_VALUE));
     var request =
         new FollowedChannel.Request(
-            config, new FailingStore(), (number, _) -> consumed.add(number), gaps);
-    run = new Run(gossip, new FollowedChannel(gossip, loop, shared, request));
-    var _ = run.channel().start();
+            config, new FailingStore(), this::consume, gaps);
+    var channel = new FollowedChannel(gossip, loop, shared, request);
+    run = new Run(gossip, channel, loop, consumers, channel.start().toCompletableFuture());
+  }
+
+  private void consume(long number, Bytes block) throws Exception {
+    if (isConsumerFailing) {
+      throw new IllegalStateException(CONSUMER_FAILURE);
+    }
+    consumed.add(number);
+    observer.accept(number, block);
   }
 
   Run run() {
@@ -97,7 +115,6 @@ final class FollowedMember implements SimulationListener {
   }
 
   void kill() {
-    run = null;
     node.kill();
   }
 
@@ -121,39 +138,49 @@ final class FollowedMember implements SimulationListener {
     }
   }
 
-  /** The member's store, which refuses to append while {@link #isStoreFailing} is set. */
+  @Override
+  public void stopped(SimulatedNode by) {
+    if (by.equals(node)) {
+      run = null;
+    }
+  }
+
+  /** The store of one process. While {@link #isStoreFailing} is set, some appends and all forces fail. */
   private final class FailingStore implements ChannelStore {
+    private final UnreliableStore cached = new UnreliableStore(store);
+
     @Override
     public void append(long number, Bytes block) {
-      if (isStoreFailing) {
-        throw new IllegalStateException("the disk is full");
+      if (isStoreFailing && number % 2 == 0) {
+        throw new IllegalStateException(STORE_FAILURE);
       }
-      store.append(number, block);
+      cached.append(number, block);
     }
 
     @Override
     public long height() {
-      return store.height();
+      return cached.height();
     }
 
     @Override
     public Optional<Bytes> read(long number) {
-      return store.read(number);
+      return cached.read(number);
     }
 
     @Override
     public long position() {
-      return store.position();
+      return cached.position();
     }
 
     @Override
     public void savePosition(long number) {
-      store.savePosition(number);
+      cached.savePosition(number);
     }
 
     @Override
     public void force() {
-      store.force();
+      cached.setFailing(isStoreFailing && run != null);
+      cached.force();
     }
   }
 }

@@ -18,6 +18,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.testkit.commit.MixedNetwork.Followed;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.memory.Traffic;
@@ -32,10 +33,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a {@link RecoveryScenario}. A block's delay at a node starts when the block is ordered
@@ -51,10 +54,12 @@ final class RecoveryRun implements CommitObserver {
   private final List<SimulatedCommitter> nodes = new ArrayList<>();
   private final Map<Long, Duration> orderedAt = new HashMap<>();
   private final Map<SimulatedCommitter, Duration> readyAt = new HashMap<>();
+  private final Map<SimulatedCommitter, Followed> twins = new LinkedHashMap<>();
   private final List<Duration> delays = new ArrayList<>();
   private final Map<Rejection, Integer> rejections = new EnumMap<>(Rejection.class);
   private Consumer<SimulatedNode> setup = node -> {};
   private long unmeasuredBytes;
+  private @Nullable MixedNetwork mixed;
 
   RecoveryRun(SimulationSettings settings) {
     network = new CommittingNetwork(false, settings, this);
@@ -72,6 +77,15 @@ final class RecoveryRun implements CommitObserver {
   }
 
   // ---- nodes
+
+  /**
+   * Gives each node a twin that follows the channel under its invariants. A twin starts, crashes and
+   * freezes with its node, and has the conditions that apply everywhere.
+   */
+  RecoveryRun withTwins() {
+    mixed = new MixedNetwork(network);
+    return this;
+  }
 
   /** Starts a static leader and its followers, and lets them find each other. */
   RecoveryRun nodes(int count) {
@@ -127,6 +141,12 @@ final class RecoveryRun implements CommitObserver {
     setup.accept(node.node());
     nodes.add(network.start(node));
     readyAt.put(node, simulation.elapsed());
+    if (mixed != null) {
+      Followed twin = mixed.addFollowed("twin" + twins.size(), node.node().org());
+      setup.accept(twin.node());
+      twin.start();
+      twins.put(node, twin);
+    }
   }
 
   SimulatedCommitter node(int index) {
@@ -142,6 +162,7 @@ final class RecoveryRun implements CommitObserver {
   /** Applies a change to all current and future nodes. */
   RecoveryRun everywhere(Consumer<SimulatedNode> change) {
     nodes.forEach(node -> change.accept(node.node()));
+    twins.values().forEach(twin -> change.accept(twin.node()));
     setup = setup.andThen(change);
     return this;
   }
@@ -249,7 +270,23 @@ final class RecoveryRun implements CommitObserver {
     Duration length = Duration.ofSeconds(seconds);
     readyAt.put(node, simulation.elapsed().plus(length));
     simulation.plan(length, failure.inject(node, length, process -> crash(node)));
+    Followed twin = twins.get(node);
+    if (twin != null) {
+      fail(twin, failure, length);
+    }
     return this;
+  }
+
+  private void fail(Followed twin, LeaderFailure failure, Duration length) {
+    switch (failure) {
+      case DEAD -> {
+        twin.member.kill();
+        simulation.plan(length, twin::start);
+      }
+      case FROZEN -> simulation.plan(length, twin.node().pause());
+      case HUNG_DISK -> twin.member.run().loop().block(length);
+      default -> {} // The other failures concern the orderers.
+    }
   }
 
   private Runnable crash(SimulatedCommitter node) {
@@ -294,6 +331,9 @@ final class RecoveryRun implements CommitObserver {
   /** Runs until every node has every block. */
   RecoveryRun finish() {
     nodes.forEach(network::awaitHeight);
+    if (mixed != null) {
+      mixed.awaitComplete(Duration.ofMinutes(3));
+    }
     return this;
   }
 

@@ -374,14 +374,19 @@ enum RecoveryScenario {
 
   /** Runs the scenario until every node has every block. */
   RecoveryRun run(long seed) {
-    RecoveryRun run =
-        new RecoveryRun(
-            new SimulationSettings(
-                seed,
-                latency.shortest,
-                latency.longest,
-                Duration.ofMillis(1),
-                NodeSettings.defaults()));
+    return play(new RecoveryRun(settings(seed)));
+  }
+
+  /** Works like {@link #run}, but adds {@linkplain RecoveryRun#withTwins followed channels}. */
+  void runWithFollowedChannels(long seed) {
+    play(new RecoveryRun(settings(seed)).withTwins());
+  }
+
+  private SimulationSettings settings(long seed) {
+    return new SimulationSettings(seed, latency.shortest, latency.longest, Duration.ofMillis(1), NodeSettings.defaults());
+  }
+
+  private RecoveryRun play(RecoveryRun run) {
     script.accept(run);
     return run.finish();
   }

@@ -74,6 +74,13 @@ interface Change {
         });
   }
 
+  /** Replaces each call of {@code callee} with the call's only argument, which is an object. */
+  static Change withoutCall(String callee) {
+    return replacing(
+        each -> each instanceof InvokeInstruction call && call.name().equalsString(callee),
+        (code, call) -> code.swap().pop());
+  }
+
   private static void drop(CodeBuilder code, InvokeInstruction call) {
     for (ClassDesc argument : call.typeSymbol().parameterList().reversed()) {
       if (TypeKind.from(argument).slotSize() == 2) {

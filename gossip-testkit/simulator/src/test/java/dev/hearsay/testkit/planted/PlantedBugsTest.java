@@ -21,7 +21,7 @@ class PlantedBugsTest {
   /** Rule and detail of the first violation of a seed; empty if there is none. */
   private record Outcome(long seed, List<String> violation) {}
 
-  private record Run(long seed, boolean commits, List<FaultKind> triggers) {}
+  private record Run(long seed, boolean commits, boolean follows, List<FaultKind> triggers) {}
 
   private static Outcome find(Bug bug) {
     var run = new BuggyClassLoader(bug).seedRun();
@@ -54,7 +54,7 @@ class PlantedBugsTest {
         .isEqualTo(bug.rule());
     assertThat(
             withoutBug.computeIfAbsent(
-                new Run(outcome.seed(), bug.needsCommits(), bug.triggers()),
+                new Run(outcome.seed(), bug.needsCommits(), bug.needsFollowedChannels(), bug.triggers()),
                 run -> new SeedRun(bug.name()).apply(run.seed())))
         .as("seed %d without the bug", outcome.seed())
         .isEmpty();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.planted;
 
+import dev.hearsay.testkit.commit.MixedNetwork;
+import dev.hearsay.testkit.commit.MixedScenario;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
@@ -36,6 +38,19 @@ public final class SeedRun implements LongFunction<List<String>> {
 
   @Override
   public List<String> apply(long seed) {
+    return bug.needsFollowedChannels() ? runMixed(seed) : runRandom(seed);
+  }
+
+  private static List<String> runMixed(long seed) {
+    try {
+      MixedScenario.run(seed);
+      return List.of();
+    } catch (MixedNetwork.Violated violation) {
+      return List.of(violation.rule(), String.valueOf(violation.getMessage()));
+    }
+  }
+
+  private List<String> runRandom(long seed) {
     List<String> first = new ArrayList<>();
     try {
       new Scenario(
