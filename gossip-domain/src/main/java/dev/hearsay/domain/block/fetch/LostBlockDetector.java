@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,10 +238,13 @@ final class LostBlockDetector {
         : gapStart;
   }
 
+  /** Unwanted history holds nothing that the node needs, so only the peers that claim it count. */
   private boolean haveAllAnswered(BlockRange missing, long returned, Now now) {
+    Predicate<PkiId> hasAnswered =
+        peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now);
     return ranges.allLackBelow(returned, missing, now)
-        && BlockPeers.idsOf(peers.ofOwnOrg()).stream()
-            .allMatch(peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
+        && (!isBelow(delivered.required().endOfUnwantedHistory(), missing.to())
+            || BlockPeers.idsOf(peers.ofOwnOrg()).stream().allMatch(hasAnswered));
   }
 
   private long lowestOffer() {

@@ -17,6 +17,7 @@ import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.event.GossipEvent.Rejected;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
@@ -170,6 +171,20 @@ class UnwantedBlocksTest {
     serve(late, 160, _ -> true, number -> number > 150);
 
     late.await(60, () -> late.height > 160);
+  }
+
+  /** A peer that is stuck at an old configuration may refuse to answer this node. */
+  @Test
+  void silentPeerThatClaimsNoBlockDoesNotHoldUpTheSkipEither() {
+    LateJoiner late = new LateJoiner(1, 2, false);
+    var _ = new Application(late, 151, 150);
+    var _ =
+        late.peers
+            .getLast()
+            .discardOutbound(sent -> late.simulation.decode(sent).content() instanceof DataDigest);
+    serve(late, late.peers.getFirst(), 160, _ -> true, number -> number > 150);
+
+    late.await(20, () -> late.height > 160);
   }
 
   @ParameterizedTest
