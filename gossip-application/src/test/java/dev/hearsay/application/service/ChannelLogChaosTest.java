@@ -114,8 +114,9 @@ public class ChannelLogChaosTest {
           case 1 -> member.isConsumerFailing = random.nextBoolean();
           case 2 -> member.store.setFailing(random.nextBoolean());
           case 3 ->
-              nodes.network().separate(
-                  member.name, member.name.equals("writer") ? "reader" : "writer");
+              nodes
+                  .network()
+                  .separate(member.name, member.name.equals("writer") ? "reader" : "writer");
           case 4 -> heal(members);
           default -> publishNext(members.getFirst());
         }

@@ -170,8 +170,7 @@ class ChannelLogTest {
   void consumerGetsEveryBlockFromTheOneThatItHasNamed(int firstStored, String org) {
     List<Bytes> chain = chain(50, "entry");
     ChannelLog holder =
-        start("a", ORG)
-            .follow(config, storeWith(chain.subList(0, 49), firstStored), (n, b) -> {});
+        start("a", ORG).follow(config, storeWith(chain.subList(0, 49), firstStored), (n, b) -> {});
     GossipService late = start("late", new OrgId(org));
     follow(late, GapPolicy.startAt(30));
     connectToA(late);

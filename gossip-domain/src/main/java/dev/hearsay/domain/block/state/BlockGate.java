@@ -141,9 +141,11 @@ public final class BlockGate {
   }
 
   /**
-   * Returns the lowest block from {@code start} on that is worth requesting from a peer. Once a peer has {@linkplain #failedToSupply failed to supply} a block in the {@linkplain RequiredBlocks#endOfUnwantedHistory unwanted history}, the peer counts as lacking all of that history. A search for the
-   * blocks that can be verified would have no bound, because removed and remaining orderers may
-   * have signed in any order.
+   * Returns the lowest block from {@code start} on that is worth requesting from a peer. Once a
+   * peer has {@linkplain #failedToSupply failed to supply} a block in the {@linkplain
+   * RequiredBlocks#endOfUnwantedHistory unwanted history}, the peer counts as lacking all of that
+   * history. A search for the blocks that can be verified would have no bound, because removed and
+   * remaining orderers may have signed in any order.
    */
   public long firstUseful(long start, PkiId peer) {
     long end = delivered.required().endOfUnwantedHistory();

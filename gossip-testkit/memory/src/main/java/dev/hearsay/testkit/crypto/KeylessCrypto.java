@@ -78,7 +78,9 @@ public final class KeylessCrypto
     }
 
     boolean hasMember(KeylessIdentity identity) {
-      return mspOf(identity.org()).filter(msp -> msp.hasIssued(identity) && !msp.revoked().contains(identity.name())).isPresent();
+      return mspOf(identity.org())
+          .filter(msp -> msp.hasIssued(identity) && !msp.revoked().contains(identity.name()))
+          .isPresent();
     }
 
     /** Returns whether any signer that is allowed to order blocks matches the predicate. */

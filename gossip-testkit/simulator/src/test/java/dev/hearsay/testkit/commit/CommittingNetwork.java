@@ -164,8 +164,17 @@ final class CommittingNetwork {
     Content range = new Content.RemoteStateRequest(first, last);
     GossipMessage request = new GossipMessage(1, chain.channel(), TagRules.tagFor(range), range);
     List<PeerAddress> all =
-        peers.stream().map(peer -> new PeerAddress(peer.pkiId(), peer.org().equals(from.org()) ? peer.self().internalEndpoint() : peer.self().externalEndpoint())).toList();
-    from.command(new Command.Send(chain.channel(), simulation.unsigned(request).envelope(), Lane.of(range), all));
+        peers.stream()
+            .map(peer ->
+                new PeerAddress(
+                    peer.pkiId(),
+                    peer.org().equals(from.org())
+                        ? peer.self().internalEndpoint()
+                        : peer.self().externalEndpoint()))
+            .toList();
+    from.command(
+        new Command.Send(
+            chain.channel(), simulation.unsigned(request).envelope(), Lane.of(range), all));
   }
 
   /** Runs until a condition holds, and returns how long that took. */

@@ -165,7 +165,11 @@ final class ExcludedPeerTest {
 
     /** Asks every member for a range, whatever height the member claims. */
     void requestLaterBlocks() {
-      commits.request(excluded.node(), members.stream().map(SimulatedCommitter::node).toList(), update + 1, update + 3);
+      commits.request(
+          excluded.node(),
+          members.stream().map(SimulatedCommitter::node).toList(),
+          update + 1,
+          update + 3);
     }
 
     @Override

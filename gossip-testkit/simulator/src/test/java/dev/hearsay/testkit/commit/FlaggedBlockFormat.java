@@ -9,7 +9,9 @@ import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import java.util.Optional;
 
-/** The keyless format, in which the metadata stands for validity flags, because no hash covers it. */
+/**
+ * The keyless format, in which the metadata stands for validity flags, because no hash covers it.
+ */
 final class FlaggedBlockFormat implements BlockFormat {
   private final BlockFormat keyless = new KeylessBlockFormat();
 

@@ -57,7 +57,11 @@ public final class FollowedInvariants implements SimulationListener {
   void follow(long join, GapPolicy policy) {
     long position = member.store.position();
     if (next != 0 && position > next) {
-      report(CommitInvariants.CONSUMED_IN_ORDER, "has saved position %s before block %s", position, next);
+      report(
+          CommitInvariants.CONSUMED_IN_ORDER,
+          "has saved position %s before block %s",
+          position,
+          next);
     }
     joinBlock = join;
     gaps = policy;
@@ -73,7 +77,10 @@ public final class FollowedInvariants implements SimulationListener {
       report(STORED_FIRST, "consumes block %s, which a crash would lose", number);
     }
     checkBlocks();
-    if (!chain.block(number).map(it -> KeylessBlock.withMetadata(it, "")).equals(Optional.of(block))) {
+    if (!chain
+        .block(number)
+        .map(it -> KeylessBlock.withMetadata(it, ""))
+        .equals(Optional.of(block))) {
       report(NO_FLAGS, "consumes another form of block %s", number);
     }
   }

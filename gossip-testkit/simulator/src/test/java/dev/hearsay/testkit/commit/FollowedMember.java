@@ -49,7 +49,12 @@ final class FollowedMember implements SimulationListener {
   private @Nullable Run run;
 
   /** The state machines of one process. */
-  record Run(SimulatedGossip gossip, FollowedChannel channel, SimulatedLoop loop, SimulatedLoop consumers, CompletableFuture<Void> started) {}
+  record Run(
+      SimulatedGossip gossip,
+      FollowedChannel channel,
+      SimulatedLoop loop,
+      SimulatedLoop consumers,
+      CompletableFuture<Void> started) {}
 
   FollowedMember(Simulation simulation, SimulatedNode node) {
     this.simulation = simulation;
@@ -71,9 +76,7 @@ final class FollowedMember implements SimulationListener {
             consumers::execute,
             new ConfigurationPool(),
             new BatchMemory(Long.MAX_VALUE));
-    var request =
-        new FollowedChannel.Request(
-            config, new FailingStore(), this::consume, gaps);
+    var request = new FollowedChannel.Request(config, new FailingStore(), this::consume, gaps);
     var channel = new FollowedChannel(gossip, loop, shared, request);
     run = new Run(gossip, channel, loop, consumers, channel.start().toCompletableFuture());
   }
@@ -145,7 +148,10 @@ final class FollowedMember implements SimulationListener {
     }
   }
 
-  /** The store of one process. While {@link #isStoreFailing} is set, some appends and all forces fail. */
+  /**
+   * The store of one process. While {@link #isStoreFailing} is set, some appends and all forces
+   * fail.
+   */
   private final class FailingStore implements ChannelStore {
     private final UnreliableStore cached = new UnreliableStore(store);
 

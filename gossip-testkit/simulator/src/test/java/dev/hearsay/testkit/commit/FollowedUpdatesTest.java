@@ -7,8 +7,8 @@ import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.node.NodePorts;

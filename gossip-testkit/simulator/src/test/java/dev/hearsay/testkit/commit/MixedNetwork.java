@@ -184,7 +184,9 @@ public final class MixedNetwork implements SimulationListener {
   /** Returns a block that continues the chain, but is not part of it. */
   Bytes nextBlockBy(OrgId orderer, long lastConfiguration, Bytes data) {
     long last = chain.newest();
-    return simulation.authority().newOrderedBlock(chain.channel(), last + 1, block(last), orderer, lastConfiguration, data);
+    return simulation
+        .authority()
+        .newOrderedBlock(chain.channel(), last + 1, block(last), orderer, lastConfiguration, data);
   }
 
   /** Lets the intruders push a block to their organizations. */
@@ -201,7 +203,9 @@ public final class MixedNetwork implements SimulationListener {
     }
   }
 
-  /** The configuration before a block must admit its receiver, or a later one that the sender has. */
+  /**
+   * The configuration before a block must admit its receiver, or a later one that the sender has.
+   */
   private void checkSent(SentMessage sent, long number) {
     SimulatedNode receiver = simulation.node(sent.receiver());
     if (intruders.contains(receiver)) {
@@ -211,7 +215,8 @@ public final class MixedNetwork implements SimulationListener {
     if (number > 0
         && !chain.admits(number - 1, receiver)
         && chain.configurations().tailMap(number).entrySet().stream()
-            .noneMatch(it -> it.getValue().sequence() <= known && chain.admits(it.getKey(), receiver))) {
+            .noneMatch(
+                it -> it.getValue().sequence() <= known && chain.admits(it.getKey(), receiver))) {
       report(
           NO_LEAK,
           "%s, with configuration %s, sends block %s to %s in a %s"
@@ -237,7 +242,11 @@ public final class MixedNetwork implements SimulationListener {
   /** Checks that each admitted node lists and serves the admitted nodes, and no others. */
   void checkPeers() {
     List<SimulatedNode> members = honest().stream().filter(this::isAdmitted).toList();
-    await(SAME_PEERS, Duration.ofMinutes(2), () -> wrongPeers(members).isEmpty(), () -> wrongPeers(members).toString());
+    await(
+        SAME_PEERS,
+        Duration.ofMinutes(2),
+        () -> wrongPeers(members).isEmpty(),
+        () -> wrongPeers(members).toString());
     served.clear();
     await(SAME_PEERS, Duration.ofMinutes(1), () -> probe(members), () -> "only served: " + served);
   }
@@ -246,7 +255,10 @@ public final class MixedNetwork implements SimulationListener {
   private boolean probe(List<SimulatedNode> members) {
     intrude(1);
     run(Duration.ofSeconds(2));
-    return members.stream().allMatch(member -> intruders.stream().allMatch(peer -> served.contains(pair(member, peer)) == isAdmitted(peer)));
+    return members.stream()
+        .allMatch(member ->
+            intruders.stream()
+                .allMatch(peer -> served.contains(pair(member, peer)) == isAdmitted(peer)));
   }
 
   private List<String> wrongPeers(List<SimulatedNode> members) {
@@ -270,8 +282,11 @@ public final class MixedNetwork implements SimulationListener {
   private List<String> incomplete() {
     return Stream.concat(
             full.stream()
-                .filter(it -> isAdmitted(it.node()) && it.disk().durableHeight() < chain.completeHeight())
-                .map(it -> "%s (height %s, %s)".formatted(it.node().name(), it.disk().height(), it.readinessProblems())),
+                .filter(it ->
+                    isAdmitted(it.node()) && it.disk().durableHeight() < chain.completeHeight())
+                .map(it ->
+                    "%s (height %s, %s)"
+                        .formatted(it.node().name(), it.disk().height(), it.readinessProblems())),
             followed.stream()
                 .filter(it -> isAdmitted(it.node()) && !it.invariants.isComplete())
                 .map(Followed::toString))

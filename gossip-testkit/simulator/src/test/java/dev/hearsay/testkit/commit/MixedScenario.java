@@ -70,11 +70,15 @@ public final class MixedScenario {
     this.random = new SplittableRandom(seed);
     var checks = new BlockSettings.Checks(MAX_BLOCK_BYTES, 1_024, 4, 64 << 20);
     String strategy = oneOf(List.of("prefix-tree", "prefix-tree", "fabric-push", "flood"));
-    NodeSettings node = NodeSettings.defaults().with(PushSettings.defaults().withStrategy(strategy));
-    node = node.with(node.channels().with(all -> all.blocks = all.blocks.with(it -> it.checks = checks)));
+    NodeSettings node =
+        NodeSettings.defaults().with(PushSettings.defaults().withStrategy(strategy));
+    node =
+        node.with(
+            node.channels().with(all -> all.blocks = all.blocks.with(it -> it.checks = checks)));
     Duration verification = Duration.ofMillis(oneOf(List.of(1, 5, 50, 200)));
     var settings =
-        new SimulationSettings(seed, Duration.ofMillis(1), Duration.ofMillis(5), verification, node);
+        new SimulationSettings(
+            seed, Duration.ofMillis(1), Duration.ofMillis(5), verification, node);
     network = new MixedNetwork(new CommittingNetwork(false, settings, new CommitObserver() {}));
     network.simulation.keepNoHistory();
     network.checkLedgers();
@@ -213,7 +217,8 @@ public final class MixedScenario {
     KeylessBlock last = KeylessBlock.parse(network.block(chain.newest())).orElseThrow();
     OrgId removed = network.currentOrderer();
     chain.add(Kind.ORDERER_CHANGE, BlockContent.random(0));
-    network.push(chain.newest() + 1, network.nextBlockBy(removed, last.lastConfiguration(), Bytes.EMPTY));
+    network.push(
+        chain.newest() + 1, network.nextBlockBy(removed, last.lastConfiguration(), Bytes.EMPTY));
     network.commits.order();
     network.updateIntruders();
   }
@@ -255,7 +260,8 @@ public final class MixedScenario {
   private void requireRefusal(Followed source, long number, Bytes block) {
     CompletableFuture<Void> result = publish(source.member, number, block);
     boolean isRefused =
-        result.isCompletedExceptionally() && result.exceptionNow() instanceof IllegalArgumentException;
+        result.isCompletedExceptionally()
+            && result.exceptionNow() instanceof IllegalArgumentException;
     network.require(isRefused, PUBLISHES_VALID, "does not refuse block " + number);
   }
 
@@ -374,13 +380,15 @@ public final class MixedScenario {
     }
     return next < at.member.store.height()
         ? at.gaps.requiredFrom() != BlockNumbers.HIGHEST && at.member.store.read(next).isEmpty()
-        : !KeylessBlock.parse(network.block(next)).orElseThrow().orderer()
+        : !KeylessBlock.parse(network.block(next))
+            .orElseThrow()
+            .orderer()
             .equals(chain.joinBlock(at.joinBlock).config().ordererOrgs().getFirst().org());
   }
 
   /**
-   * Returns a phrase for each obstacle, of which the channel must name one. The list is empty if the
-   * channel has no obstacle, or may not know of it.
+   * Returns a phrase for each obstacle, of which the channel must name one. The list is empty if
+   * the channel has no obstacle, or may not know of it.
    */
   private List<String> obstaclesOf(Followed at) {
     List<String> faults = new ArrayList<>();
@@ -392,7 +400,8 @@ public final class MixedScenario {
     }
     String exclusion = at.node().org().equals(ORG1) ? "revoked" : "removed";
     if (!network.isAdmitted(at.node())) {
-      boolean knows = !chain.admits(Math.max(at.joinBlock, at.member.store.height() - 1), at.node());
+      boolean knows =
+          !chain.admits(Math.max(at.joinBlock, at.member.store.height() - 1), at.node());
       return knows && !at.member.isStoreFailing ? List.of(exclusion) : List.of();
     }
     if (!faults.isEmpty() && at.member.isStoreFailing) {
@@ -417,7 +426,10 @@ public final class MixedScenario {
     long number = chain.newest() + 1;
     if (writer != null) {
       Bytes data = BlockContent.random(MAX_BLOCK_BYTES).data(number);
-      requireRefusal(writer, number, network.nextBlockBy(network.currentOrderer(), chain.configurations().lastKey(), data));
+      requireRefusal(
+          writer,
+          number,
+          network.nextBlockBy(network.currentOrderer(), chain.configurations().lastKey(), data));
     }
     order(Kind.UNAUTHORIZED_UPDATE);
     if (writer != null) {
@@ -434,7 +446,9 @@ public final class MixedScenario {
   private List<String> unrefusing() {
     return Stream.concat(
             network.full.stream()
-                .filter(each -> !(each.channel().orElseThrow().snapshot().failure().orElse(null) instanceof RefusedBlockException))
+                .filter(each ->
+                    !(each.channel().orElseThrow().snapshot().failure().orElse(null)
+                        instanceof RefusedBlockException))
                 .map(each -> each.node().name()),
             network.followed.stream()
                 .filter(each -> !each.member.waiting().contains("rejected"))

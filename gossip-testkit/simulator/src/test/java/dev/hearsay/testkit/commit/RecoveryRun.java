@@ -79,8 +79,8 @@ final class RecoveryRun implements CommitObserver {
   // ---- nodes
 
   /**
-   * Gives each node a twin that follows the channel under its invariants. A twin starts, crashes and
-   * freezes with its node, and has the conditions that apply everywhere.
+   * Gives each node a twin that follows the channel under its invariants. A twin starts, crashes
+   * and freezes with its node, and has the conditions that apply everywhere.
    */
   RecoveryRun withTwins() {
     mixed = new MixedNetwork(network);

@@ -383,7 +383,8 @@ enum RecoveryScenario {
   }
 
   private SimulationSettings settings(long seed) {
-    return new SimulationSettings(seed, latency.shortest, latency.longest, Duration.ofMillis(1), NodeSettings.defaults());
+    return new SimulationSettings(
+        seed, latency.shortest, latency.longest, Duration.ofMillis(1), NodeSettings.defaults());
   }
 
   private RecoveryRun play(RecoveryRun run) {

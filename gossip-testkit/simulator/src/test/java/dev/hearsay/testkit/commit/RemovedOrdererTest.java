@@ -24,7 +24,8 @@ final class RemovedOrdererTest {
   private static MixedNetwork newNetwork(long seed, OrgId org, String leader) {
     Duration latency = Duration.ofMillis(1);
     var settings =
-        new SimulationSettings(seed, latency, latency, Duration.ofMillis(50), NodeSettings.defaults());
+        new SimulationSettings(
+            seed, latency, latency, Duration.ofMillis(50), NodeSettings.defaults());
     var network = new MixedNetwork(new CommittingNetwork(false, settings, new CommitObserver() {}));
     network.checkLedgers();
     network.commits.start(network.addFull(leader, org));
@@ -64,7 +65,13 @@ final class RemovedOrdererTest {
   @MethodSource("seeds")
   void blockThatArrivesWhileTheNodeLeavesIsVerifiedAgain(int seed) {
     MixedNetwork network = newNetwork(seed, ORG2, "leader2");
-    Bytes forged = forgeAfter(network, Kind.REMOVED_ORGANIZATION, Kind.TRANSACTIONS, Kind.TRANSACTIONS, Kind.ORDERER_CHANGE);
+    Bytes forged =
+        forgeAfter(
+            network,
+            Kind.REMOVED_ORGANIZATION,
+            Kind.TRANSACTIONS,
+            Kind.TRANSACTIONS,
+            Kind.ORDERER_CHANGE);
     // The node's inputs queue up, so the block can pass between the update and its effect.
     network.full.getFirst().node().slowDown(Duration.ofMillis(10));
     network.push(5, forged);

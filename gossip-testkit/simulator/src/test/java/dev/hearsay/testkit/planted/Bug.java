@@ -286,40 +286,88 @@ enum Bug {
   // ---- bugs that need a network with followed channels
 
   /** A block that has passed before an update is not verified again, so a removed orderer wins. */
-  STALE_VERDICT_KEPT("application.judge.BlockJudge", "requireReverification", toNothing(), CommitInvariants.GAPLESS_PREFIX),
+  STALE_VERDICT_KEPT(
+      "application.judge.BlockJudge",
+      "requireReverification",
+      toNothing(),
+      CommitInvariants.GAPLESS_PREFIX),
 
   /** A followed channel stores its updates without applying them, and so serves a revoked peer. */
-  FOLLOWED_UPDATE_NOT_APPLIED("application.store.StoreConfigurations", "prepare", withCall("apply", Bug::noChange), CommitInvariants.RIGHT_CONFIGURATION),
+  FOLLOWED_UPDATE_NOT_APPLIED(
+      "application.store.StoreConfigurations",
+      "prepare",
+      withCall("apply", Bug::noChange),
+      CommitInvariants.RIGHT_CONFIGURATION),
 
   /** After a restart, a followed channel has its join block's configuration again. */
-  STORED_UPDATES_FORGOTTEN("application.store.StoreConfigurations", "resume", withCall("isBelow", constant(false)), CommitInvariants.RIGHT_CONFIGURATION),
+  STORED_UPDATES_FORGOTTEN(
+      "application.store.StoreConfigurations",
+      "resume",
+      withCall("isBelow", constant(false)),
+      CommitInvariants.RIGHT_CONFIGURATION),
 
   /** A writer does not validate an update before it passes the block to its channel. */
-  REFUSED_UPDATE_PUBLISHED("application.store.StoreConfigurations", "refusalOf", toAnswer(Bug::empty), MixedScenario.PUBLISHES_VALID),
+  REFUSED_UPDATE_PUBLISHED(
+      "application.store.StoreConfigurations",
+      "refusalOf",
+      toAnswer(Bug::empty),
+      MixedScenario.PUBLISHES_VALID),
 
   /** A writer publishes a block that is too large for its peers. */
-  OVERSIZED_BLOCK_PUBLISHED("application.service.StorePublisher", "verify", withCall("length", CodeBuilder::iconst_0), CommitInvariants.GAPLESS_PREFIX),
+  OVERSIZED_BLOCK_PUBLISHED(
+      "application.service.StorePublisher",
+      "verify",
+      withCall("length", CodeBuilder::iconst_0),
+      CommitInvariants.GAPLESS_PREFIX),
 
   /** After an update, a peer gets blocks before it has been verified again. */
-  PEER_VERDICT_NOT_AWAITED("domain.channel.ChannelOutbox", "mustWait", withCall("isAwaited", constant(false)), MixedNetwork.NO_LEAK),
+  PEER_VERDICT_NOT_AWAITED(
+      "domain.channel.ChannelOutbox",
+      "mustWait",
+      withCall("isAwaited", constant(false)),
+      MixedNetwork.NO_LEAK),
 
   /** A node passes on the blocks above an update that it has yet to judge. */
-  UNJUDGED_UPDATE_PASSED("domain.block.state.DeliveredBlocks", "namesConfiguration", toNothing(), MixedNetwork.NO_LEAK),
+  UNJUDGED_UPDATE_PASSED(
+      "domain.block.state.DeliveredBlocks",
+      "namesConfiguration",
+      toNothing(),
+      MixedNetwork.NO_LEAK),
 
   /** A channel does not learn that its join block cannot verify the block that it waits for. */
-  REJECTION_NOT_NAMED("domain.block.state.BlockGate", "latestRejectionOf", toAnswer(Bug::empty), MixedScenario.TRUE_CAUSE),
+  REJECTION_NOT_NAMED(
+      "domain.block.state.BlockGate",
+      "latestRejectionOf",
+      toAnswer(Bug::empty),
+      MixedScenario.TRUE_CAUSE),
 
   /** The old blocks that a node cannot verify are awaited, although it does not want them. */
-  UNVERIFIABLE_HISTORY_AWAITED("domain.block.state.BlockGate", "firstUseful", withCall("contains", constant(false)), MixedNetwork.NO_STALL),
+  UNVERIFIABLE_HISTORY_AWAITED(
+      "domain.block.state.BlockGate",
+      "firstUseful",
+      withCall("contains", constant(false)),
+      MixedNetwork.NO_STALL),
 
   /** The consumer never gets past the hole below a join block that was appended to the store. */
-  HOLE_NOT_SKIPPED("application.service.ConsumerFeed", "endOfHole", withCall("isBelow", constant(false)), MixedNetwork.NO_STALL),
+  HOLE_NOT_SKIPPED(
+      "application.service.ConsumerFeed",
+      "endOfHole",
+      withCall("isBelow", constant(false)),
+      MixedNetwork.NO_STALL),
 
   /** A gap below the consumer's first block is awaited for minutes. */
-  UNWANTED_GAP_AWAITED("domain.block.fetch.LostBlockDetector", "lostBelow", withCall("unwantedBelow", CodeBuilder::lconst_0), MixedScenario.PROMPT_START),
+  UNWANTED_GAP_AWAITED(
+      "domain.block.fetch.LostBlockDetector",
+      "lostBelow",
+      withCall("unwantedBelow", CodeBuilder::lconst_0),
+      MixedScenario.PROMPT_START),
 
   /** A consumer gets the validity flags that a peer has sent. */
-  FLAGS_PASSED_ON("application.service.ConsumerFeed", "pass", withoutCall("withoutValidityFlags"), FollowedInvariants.NO_FLAGS);
+  FLAGS_PASSED_ON(
+      "application.service.ConsumerFeed",
+      "pass",
+      withoutCall("withoutValidityFlags"),
+      FollowedInvariants.NO_FLAGS);
 
   private static final int SEEDS = 5;
 

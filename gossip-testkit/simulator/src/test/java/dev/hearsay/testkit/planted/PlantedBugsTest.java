@@ -54,7 +54,11 @@ class PlantedBugsTest {
         .isEqualTo(bug.rule());
     assertThat(
             withoutBug.computeIfAbsent(
-                new Run(outcome.seed(), bug.needsCommits(), bug.needsFollowedChannels(), bug.triggers()),
+                new Run(
+                    outcome.seed(),
+                    bug.needsCommits(),
+                    bug.needsFollowedChannels(),
+                    bug.triggers()),
                 run -> new SeedRun(bug.name()).apply(run.seed())))
         .as("seed %d without the bug", outcome.seed())
         .isEmpty();
