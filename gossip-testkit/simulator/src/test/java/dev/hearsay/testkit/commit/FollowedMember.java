@@ -54,6 +54,7 @@ final class FollowedMember implements SimulationListener {
       FollowedChannel channel,
       SimulatedLoop loop,
       SimulatedLoop consumers,
+      ChannelStore cache,
       CompletableFuture<Void> started) {}
 
   FollowedMember(Simulation simulation, SimulatedNode node) {
@@ -76,9 +77,10 @@ final class FollowedMember implements SimulationListener {
             consumers::execute,
             new ConfigurationPool(),
             new BatchMemory(Long.MAX_VALUE));
-    var request = new FollowedChannel.Request(config, new FailingStore(), this::consume, gaps);
+    ChannelStore cache = new FailingStore();
+    var request = new FollowedChannel.Request(config, cache, this::consume, gaps);
     var channel = new FollowedChannel(gossip, loop, shared, request);
-    run = new Run(gossip, channel, loop, consumers, channel.start().toCompletableFuture());
+    run = new Run(gossip, channel, loop, consumers, cache, channel.start().toCompletableFuture());
   }
 
   private void consume(long number, Bytes block) throws Exception {
@@ -117,7 +119,11 @@ final class FollowedMember implements SimulationListener {
     return run().channel().waiting().orElse("");
   }
 
+  /** Kills the process, but keeps its position. Killing the node loses what is not durable. */
   void kill() {
+    if (run != null) {
+      store.savePosition(run.cache().position());
+    }
     node.kill();
   }
 

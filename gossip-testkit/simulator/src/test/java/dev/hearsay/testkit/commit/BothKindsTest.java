@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * with the same peers.
  */
 @Tag("slow")
-final class MixedNetworkTest {
+final class BothKindsTest {
 
   /** These seeds have a leader, a writer, and a writer whose store has a hole. */
   @ParameterizedTest
