@@ -52,13 +52,13 @@ public record StorePublisher(
                   .formatted(block.length(), limit)));
     }
     if (crypto.verifyBlock(channel, number, block) instanceof BlockVerdict.Refused(String detail)
-        && !isAppended(number, block)) {
+        && !isAccepted(number, block)) {
       throw new IllegalArgumentException(notPublished(number, detail));
     }
   }
 
   /** A block may be published again, although an update has since removed its signer. */
-  private boolean isAppended(long number, Bytes block) {
+  private boolean isAccepted(long number, Bytes block) {
     return CompletableFuture.supplyAsync(() -> store.has(number, block), loop::call).join();
   }
 

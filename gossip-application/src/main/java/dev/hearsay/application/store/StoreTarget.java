@@ -61,6 +61,9 @@ public final class StoreTarget implements CommitTarget {
   private long height;
   private Bytes lastHash;
 
+  /** The next block while its update is being applied, and otherwise empty. */
+  private Bytes judged = Bytes.EMPTY;
+
   /** The number of the last discarded block, whose valid version peers may have, or 0. */
   private long discarded;
 
@@ -161,10 +164,12 @@ public final class StoreTarget implements CommitTarget {
           "block %s of channel '%s' differs from the join block, so the two belong to different chains"
               .formatted(Long.toUnsignedString(number), node.channel()));
     }
+    judged = block;
     return configurations.prepare(
         number,
         block,
         () -> {
+          judged = Bytes.EMPTY;
           notDurable.add(new Item(number, block));
           height = number + 1;
           lastHash = link.hash();
@@ -213,9 +218,10 @@ public final class StoreTarget implements CommitTarget {
     return isBelow(number, durableHeight) ? store.read(number) : Optional.empty();
   }
 
-  /** Returns whether exactly this block has been appended, even if it is not durable yet. */
+  /** Returns whether exactly this block has been accepted, even if it is not durable yet. */
   public boolean has(long number, Bytes block) {
-    return notDurable.stream().anyMatch(it -> it.number() == number && it.block().equals(block))
+    return (number == height && !judged.isEmpty() && judged.equals(block))
+        || notDurable.stream().anyMatch(it -> it.number() == number && it.block().equals(block))
         || read(number).filter(block::equals).isPresent();
   }
 

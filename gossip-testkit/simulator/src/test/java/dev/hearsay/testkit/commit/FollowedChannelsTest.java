@@ -185,6 +185,23 @@ final class FollowedChannelsTest {
   }
 
   @Test
+  void updateThatRemovesItsOwnSignerMayBePublishedWhileItIsBeingApplied() {
+    Network network = new Network(1);
+    FollowedMember member = network.members.getFirst();
+    network.start(member, network.joinConfig(0), EVERY_BLOCK);
+    network.simulation.run(Duration.ofSeconds(20));
+    network.order(Kind.ORDERER_CHANGE);
+    network.supply();
+    network.await(() -> member.config().equals(network.configBelow(2)));
+    assertThat(member.store.height()).isEqualTo(1);
+
+    var published = member.publish(1, network.supplied.getLast()).toCompletableFuture();
+
+    network.awaitHeight(member, 2);
+    assertThat(published).isCompleted();
+  }
+
+  @Test
   void withoutAJoinBlockEachUpdateAwaitsTheApplicationAlsoAfterARestart() {
     Network network = new Network(1);
     FollowedMember member = network.members.getFirst();
