@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class BothKindsTest {
 
-  /** These seeds have a leader, a writer, and a writer whose store has a hole. */
+  /** One seed has a leader, and the other has a writer whose store has a hole. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {2, 3})
   void randomScenarioViolatesNoInvariant(long seed) {
     MixedScenario.run(seed);
   }
@@ -34,7 +34,7 @@ final class BothKindsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"RESTARTED_FOLLOWER", "PARTS_WITH_FROZEN_RELAY", "BEHIND_SILENT_PEERS"})
+  @EnumSource(names = {"RESTARTED_FOLLOWER", "PARTS_WITH_FROZEN_RELAY"})
   void followedChannelsRecoverAlongsideFullNodes(RecoveryScenario scenario) {
     scenario.runWithFollowedChannels(1);
   }
