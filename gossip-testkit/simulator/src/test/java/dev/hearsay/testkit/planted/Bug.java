@@ -281,7 +281,7 @@ enum Bug {
 
   /** Followers wait for an election, however long the leader's blocks fail to arrive. */
   NO_STANDBY(
-      "domain.peer.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 11),
+      "domain.peer.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 26),
 
   // ---- bugs that need a network with followed channels
 
