@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
+import dev.hearsay.wire.common.Block;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -103,9 +104,10 @@ public final class ProtobufCodec implements MessageCodec {
   @Override
   public long lastConfigurationOf(Bytes block) {
     try {
-      return SerializedBlocks.summarize(SerializedBlocks.parse(block))
-          .map(BlockSummary::lastConfiguration)
-          .orElse(0L);
+      Block parsed = SerializedBlocks.parse(block);
+      return parsed.getMetadata().getMetadataCount() == 0
+          ? 0
+          : SerializedBlocks.lastConfiguration(SerializedBlocks.signatures(parsed));
     } catch (InvalidProtocolBufferException otherFormat) {
       return 0;
     }

@@ -47,9 +47,9 @@ public final class Await {
   }
 
   /** Waits for a stage that the node is certain to complete, and throws its exception unwrapped. */
-  static void uninterruptibly(CompletionStage<?> stage) {
+  static <T> T uninterruptibly(CompletionStage<T> stage) {
     try {
-      stage.toCompletableFuture().join();
+      return stage.toCompletableFuture().join();
     } catch (CompletionException failed) {
       throw unchecked(failed.getCause());
     }

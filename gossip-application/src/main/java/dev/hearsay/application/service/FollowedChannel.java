@@ -124,7 +124,7 @@ public final class FollowedChannel {
                 step -> checking.attempt(step::run),
                 step -> writing.attempt(step::run),
                 step -> saving.attempt(step::run)),
-            this::consumeIfDue);
+            this::stored);
     this.follower = new Follower(store, node, loop, this::followerStopped);
     int maxBytes = shared.settings().checks().maxBlockBytes();
     this.publisher =
@@ -245,6 +245,11 @@ public final class FollowedChannel {
   }
 
   // ---- Consuming
+
+  /** Lets the follower finish first, or a fast consumer would have to wait for the loop. */
+  private void stored() {
+    follower.then(this::consumeIfDue);
+  }
 
   private void consumeIfDue() {
     if (!isStopping.get() && consumed.isDone() && !consuming.isPaused() && feed.hasNext()) {

@@ -59,7 +59,8 @@ public record StorePublisher(
 
   /** A block may be published again, although an update has since removed its signer. */
   private boolean isAccepted(long number, Bytes block) {
-    return CompletableFuture.supplyAsync(() -> store.has(number, block), loop::call).join();
+    return Await.uninterruptibly(
+        CompletableFuture.supplyAsync(() -> store.has(number, block), loop::call));
   }
 
   /**

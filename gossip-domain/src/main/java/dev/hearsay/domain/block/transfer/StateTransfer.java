@@ -196,15 +196,15 @@ public final class StateTransfer {
   }
 
   /**
-   * Returns the same range as {@link #wantedFrom}, but excluding blocks that are in transit or too
-   * large.
+   * Returns the same range as {@link #wantedFrom}, but without the leading blocks that are in
+   * transit or too large.
    */
   private Optional<BlockRange> requestableFrom(long number, Now now) {
     Optional<BlockRange> range = wantedFrom(number);
     while (range.isPresent() && isExcluded(range.get().from(), now)) {
       range = wantedFrom(range.get().from() + 1);
     }
-    return range.map(free -> endBeforeExcluded(free, now));
+    return range;
   }
 
   private boolean isExcluded(long number, Now now) {
@@ -236,7 +236,8 @@ public final class StateTransfer {
         requests
             .lowestFree(number -> requestableFrom(number, now))
             .filter(range ->
-                isBelow(range.from() - delivered.height(), lookAhead.isSizeKnown() ? ahead : 1));
+                isBelow(range.from() - delivered.height(), lookAhead.isSizeKnown() ? ahead : 1))
+            .map(range -> endBeforeExcluded(range, now));
     return free.isPresent()
         && request(free.get(), delivered.height() + ahead - free.get().from(), now);
   }
