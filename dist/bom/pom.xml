@@ -69,6 +69,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>adapter-disk</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>adapter-recording</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -15,7 +15,7 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.wire.config.NewChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -46,7 +46,7 @@ import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
-import dev.hearsay.ledger.NumberedFile;
+import dev.hearsay.ledger.peer.NumberedFile;
 import dev.hearsay.mvstore.MvTransientStore;
 import dev.hearsay.platform.Threads;
 import dev.hearsay.recording.Recorder;

@@ -26,7 +26,7 @@ import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.http.operations.OperationsTls;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.admin.HttpAddress;
 import dev.hearsay.peer.admin.HttpSecurity;
 import dev.hearsay.peer.channel.ChannelManager;

@@ -28,7 +28,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcTransports;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.NodeEndpoints;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitListener;

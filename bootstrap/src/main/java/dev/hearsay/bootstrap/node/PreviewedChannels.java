@@ -7,7 +7,7 @@ import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.channel.ChannelManager.ChannelInfo;
 import dev.hearsay.peer.commit.ChannelMemory;

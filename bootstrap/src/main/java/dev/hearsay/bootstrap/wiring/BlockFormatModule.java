@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.ledger.FabricPrivateDataFormat;
+import dev.hearsay.ledger.peer.FabricPrivateDataFormat;
 import dev.hearsay.wire.config.FabricBlockFormat;
 
 /** Binds the formats of blocks and private data to Fabric's protobuf definitions. */

@@ -10,8 +10,8 @@ import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.CryptoAdapter;
-import dev.hearsay.ledger.BlockLogDirectory;
-import dev.hearsay.ledger.BlockLogFile;
+import dev.hearsay.ledger.peer.BlockLogDirectory;
+import dev.hearsay.ledger.peer.BlockLogFile;
 import java.nio.file.Path;
 import java.util.function.BiFunction;
 

@@ -18,7 +18,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.CommandResult;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

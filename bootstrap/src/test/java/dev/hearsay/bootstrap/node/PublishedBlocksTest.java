@@ -9,7 +9,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.fixtures.SealCrypto;
 import dev.hearsay.fixtures.StubbedNode;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.operate.PublishedBlocks;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;

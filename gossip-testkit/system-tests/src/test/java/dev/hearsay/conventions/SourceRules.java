@@ -33,6 +33,7 @@ final class SourceRules {
           "adapter-grpc",
           "adapter-crypto-bc",
           "adapter-metrics",
+          "extensions/adapter-disk",
           "proto",
           "libraries");
 

@@ -29,7 +29,7 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.ChildProcess;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;

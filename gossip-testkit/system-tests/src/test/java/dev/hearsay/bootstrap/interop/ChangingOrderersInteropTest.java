@@ -28,7 +28,7 @@ import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcTransports;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;

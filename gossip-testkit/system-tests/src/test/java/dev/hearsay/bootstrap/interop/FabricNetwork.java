@@ -16,7 +16,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.fixtures.NewConfigurations;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.config.NewChannel;
 import java.io.IOException;

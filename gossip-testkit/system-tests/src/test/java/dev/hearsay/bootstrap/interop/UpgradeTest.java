@@ -13,7 +13,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

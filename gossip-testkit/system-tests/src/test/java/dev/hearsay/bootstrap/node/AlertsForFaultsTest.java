@@ -13,7 +13,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.TestOrderer;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,7 +20,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.process.CommandResult;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.common.ConfigGroup;

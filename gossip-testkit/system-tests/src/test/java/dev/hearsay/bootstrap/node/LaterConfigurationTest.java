@@ -13,7 +13,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
 import java.io.IOException;

@@ -18,7 +18,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TestOrderer;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

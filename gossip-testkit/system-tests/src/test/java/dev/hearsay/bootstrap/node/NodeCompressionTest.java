@@ -14,7 +14,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -34,7 +34,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.fixtures.LogCapture;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.mvstore.MvTransientStore;
 import dev.hearsay.wire.common.MSPPrincipal;
 import dev.hearsay.wire.common.MSPRole;

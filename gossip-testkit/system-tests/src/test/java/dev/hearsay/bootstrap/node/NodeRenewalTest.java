@@ -17,7 +17,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.recording.Replay;
 import dev.hearsay.recording.ReplayReport;

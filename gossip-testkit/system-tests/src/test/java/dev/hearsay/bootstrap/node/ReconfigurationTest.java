@@ -21,7 +21,7 @@ import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.admin.LedgerInfo;
 import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.common.ChannelHeader;

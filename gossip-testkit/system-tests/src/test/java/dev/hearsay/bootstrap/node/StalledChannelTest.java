@@ -23,7 +23,7 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.grpc.TestOrderer;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

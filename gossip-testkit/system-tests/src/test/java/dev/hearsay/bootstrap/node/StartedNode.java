@@ -7,7 +7,7 @@ import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 

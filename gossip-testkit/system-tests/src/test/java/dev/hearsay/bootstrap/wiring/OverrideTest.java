@@ -67,7 +67,7 @@ import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;

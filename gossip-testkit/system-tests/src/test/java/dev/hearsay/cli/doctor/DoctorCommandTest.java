@@ -20,7 +20,7 @@ import dev.hearsay.domain.event.DeliveryEnd;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.grpc.TestOrderer;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.io.IOException;
 import java.io.PrintWriter;

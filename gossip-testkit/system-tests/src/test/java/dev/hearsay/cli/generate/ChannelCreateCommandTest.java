@@ -15,7 +15,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.CommandResult;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.ledger.FabricPrivateDataFormat;
+import dev.hearsay.ledger.peer.FabricPrivateDataFormat;
 import dev.hearsay.peer.commit.CommitListener;
 import java.nio.file.Path;
 import java.util.Map;

@@ -37,7 +37,7 @@ class ClassPathTest {
   @ValueSource(
       strings = {
         "dev.hearsay.bootstrap.embed.EmbeddedNode",
-        "dev.hearsay.ledger.ChannelFile",
+        "dev.hearsay.ledger.peer.ChannelFile",
         "io.grpc.Server"
       })
   void embeddersGet(String type) throws IOException {

@@ -29,7 +29,7 @@ import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.HashFunctions;

@@ -33,7 +33,7 @@ import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;

@@ -20,7 +20,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.LogCapture;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.HashFunctions;

@@ -11,7 +11,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SealCrypto;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.wire.HashFunctions;
 import java.nio.file.Path;
 import java.util.List;

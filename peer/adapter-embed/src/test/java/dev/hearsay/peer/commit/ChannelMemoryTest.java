@@ -15,7 +15,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.ledger.BlockLogDirectory;
+import dev.hearsay.ledger.peer.BlockLogDirectory;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.util.Collections;

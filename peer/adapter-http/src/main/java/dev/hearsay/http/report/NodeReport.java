@@ -2,6 +2,7 @@
 
 package dev.hearsay.http.report;
 
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -16,7 +17,6 @@ import dev.hearsay.domain.peer.delivery.DeliveryView;
 import dev.hearsay.domain.peer.delivery.Stall;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.report.MemberHistory.Decision;
-import dev.hearsay.peer.WorkMeter.Reading;
 import dev.hearsay.peer.history.ChannelProgress;
 import dev.hearsay.peer.history.ChannelProgress.Task;
 import dev.hearsay.peer.operate.ChannelStatus;

@@ -3,6 +3,7 @@
 package dev.hearsay.peer.channel;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.eventloop.EventLoop;
@@ -19,7 +20,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.peer.WorkMeter.Reading;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.Committer;

@@ -4,12 +4,12 @@ package dev.hearsay.peer.history;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.base.WorkMeter;
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.peer.WorkMeter;
-import dev.hearsay.peer.WorkMeter.Reading;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

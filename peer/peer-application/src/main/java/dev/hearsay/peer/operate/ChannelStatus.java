@@ -2,10 +2,10 @@
 
 package dev.hearsay.peer.operate;
 
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.peer.delivery.DeliveryView;
-import dev.hearsay.peer.WorkMeter.Reading;
 import dev.hearsay.peer.history.BackfillStatus;
 import dev.hearsay.peer.history.ChannelProgress.Task;
 import java.util.Map;

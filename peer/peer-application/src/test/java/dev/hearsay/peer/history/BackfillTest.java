@@ -3,12 +3,12 @@ package dev.hearsay.peer.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.peer.delivery.DeliverySettings;
-import dev.hearsay.peer.WorkMeter.Reading;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.history.ChannelProgress.Task;

@@ -3,7 +3,7 @@ package dev.hearsay.peer.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.peer.WorkMeter.Reading;
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.peer.channel.ChannelLifecycle;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.peer.history.ChannelProgress.Task;

@@ -20,7 +20,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings.TrustedFolder;
 import dev.hearsay.testkit.examples.pem.PemReader;
 import dev.hearsay.wire.HashFunctions;

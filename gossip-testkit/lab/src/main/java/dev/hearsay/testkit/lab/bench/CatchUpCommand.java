@@ -11,7 +11,7 @@ import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.ledger.BlockLog;
-import dev.hearsay.ledger.BlockLogFile;
+import dev.hearsay.ledger.peer.BlockLogFile;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.LocalNode;

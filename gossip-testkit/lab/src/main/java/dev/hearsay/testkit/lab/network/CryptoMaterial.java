@@ -23,7 +23,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.testkit.lab.load.TransactionFile;
 import dev.hearsay.wire.config.NewChannel;
 import java.nio.file.Path;

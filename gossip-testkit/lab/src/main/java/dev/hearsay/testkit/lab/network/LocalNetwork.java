@@ -18,7 +18,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.NodeObserver;
 import dev.hearsay.http.report.ObservedNodes;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.peer.channel.ChannelManager;
 import dev.hearsay.peer.delivery.DeliveryClientSettings;
 import dev.hearsay.peer.delivery.DeliveryClientSettings.Leadership;

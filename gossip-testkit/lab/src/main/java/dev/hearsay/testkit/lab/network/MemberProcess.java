@@ -5,7 +5,7 @@ package dev.hearsay.testkit.lab.network;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

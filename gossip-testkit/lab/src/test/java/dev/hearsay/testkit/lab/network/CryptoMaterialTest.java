@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.peer.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.Deflater;

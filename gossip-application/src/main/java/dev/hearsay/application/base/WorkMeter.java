@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer;
+package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * rate covers the last 30 to 60 seconds. If the total grows, the estimate assumes that it keeps
  * growing at its recent rate. Confined to one thread, except for {@link #reading}.
  */
+@InternalApi
 public final class WorkMeter {
 
   /** The time between two log lines, and between the samples from which the rate follows. */

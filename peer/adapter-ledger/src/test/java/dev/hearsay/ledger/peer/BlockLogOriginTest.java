@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +14,7 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.SealCrypto;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;

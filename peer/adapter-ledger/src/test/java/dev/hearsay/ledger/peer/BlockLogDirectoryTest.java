@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +15,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.peer.commit.CommitPorts;
 import dev.hearsay.peer.commit.Committer;
 import dev.hearsay.wire.config.FabricBlockFormat;

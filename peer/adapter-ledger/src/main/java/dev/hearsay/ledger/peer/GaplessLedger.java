@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.WorkMeter;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
-import dev.hearsay.peer.WorkMeter;
+import dev.hearsay.ledger.BlockLog;
+import dev.hearsay.ledger.UnusableBlockLogException;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileAccess;
 import dev.hearsay.platform.FileNames;

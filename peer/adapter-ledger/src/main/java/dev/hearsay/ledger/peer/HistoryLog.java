@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.ledger.BlockLog;
+import dev.hearsay.ledger.UnusableBlockLogException;
 import dev.hearsay.platform.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;

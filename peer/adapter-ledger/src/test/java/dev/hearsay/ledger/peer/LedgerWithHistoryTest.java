@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,7 @@ import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.testkit.contracts.BackfillableLedgerContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
@@ -8,6 +8,8 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.ledger.BlockLogInUseException;
+import dev.hearsay.ledger.UnusableBlockLogException;
 import dev.hearsay.peer.NoLedger;
 import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.platform.FileNames;

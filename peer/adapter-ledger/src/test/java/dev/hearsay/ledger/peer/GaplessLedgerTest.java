@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.base.WorkMeter;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.domain.id.BlockNumbers;
-import dev.hearsay.peer.WorkMeter;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.platform.FileNames;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
@@ -7,6 +7,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.ledger.BlockLog;
 import java.nio.file.Path;
 
 /**

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.peer;
+package dev.hearsay.application.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.WorkMeter.Growth;
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.peer.WorkMeter.Growth;
-import dev.hearsay.peer.WorkMeter.Reading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.wire.HashFunctions;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.ledger;
+package dev.hearsay.ledger.peer;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.LedgerCrypto;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.ledger.BlockLog;
 import dev.hearsay.peer.commit.ForeignChainException;
 import dev.hearsay.peer.commit.StoredBlocks;
 import java.io.UncheckedIOException;
