@@ -62,6 +62,11 @@ final class CallbackPool implements Executor {
     }
   }
 
+  /** Counts the tasks that were submitted so far as finished, although they keep running. */
+  void stopWaitingForAll() {
+    unfinished.forEach(Task::finish);
+  }
+
   /** Ends each thread as soon as it is idle. Later tasks still run. */
   void release() {
     threads.release();

@@ -80,9 +80,9 @@ public interface ChannelLog extends AutoCloseable {
   /**
    * Saves the consumer's position, and leaves the channel. Closing the node closes its logs too. No
    * further block is passed on, and the store stays open. Unless the consumer calls this method, it
-   * waits up to 20 seconds for a running consumer, whereas closing the node waits five. A consumer
-   * that takes longer gets its block again after a restart. If the store hangs, this method waits
-   * another 20 seconds.
+   * waits up to 20 seconds for a running consumer, as closing the node does. A consumer that takes
+   * longer gets its block again after a restart. If the store hangs, this method waits another 20
+   * seconds.
    */
   @Override
   void close();

@@ -224,13 +224,18 @@ public interface FabricGossipApi extends AutoCloseable {
    * their stages were awaited. Leadership messages get 100 ms. A node that has sent nothing
    * recently does not wait. The commands that are still pending then fail.
    *
-   * <p>No listener or consumer is called after this method has returned. A running consumer can use
-   * the node for another second, and is abandoned after five, but never interrupted. Each listener
-   * has half a second for its backlog, and five seconds for the events that closing causes. A
-   * listener that does not return is interrupted after 20 seconds. If a listener calls this method,
-   * it returns immediately, and all of this holds for the completion of {@link
-   * GossipService#termination} instead. If a failure has already completed that stage, call this
-   * method again from another thread to wait.
+   * <p>The running consumers of {@linkplain GossipService#follow followed channels} first get 20
+   * seconds in total, during which they can use the node and its logs. The stores then get another
+   * 20 seconds to save the positions. Only an abandoned consumer gets its block again after a
+   * restart.
+   *
+   * <p>No listener or consumer is called after this method has returned. A subscription's running
+   * consumer can use the node for at least another second, and is abandoned four seconds after the
+   * node has stopped. No consumer is ever interrupted. Each listener has half a second for its
+   * backlog, and five seconds for the events that closing causes. A listener that does not return
+   * is interrupted after 20 seconds. If a listener calls this method, it returns immediately, and
+   * all of this holds for the completion of {@link GossipService#termination} instead. If a failure
+   * has already completed that stage, call this method again from another thread to wait.
    *
    * @throws IllegalStateException if the transport could not be closed; everything else has been
    *     released

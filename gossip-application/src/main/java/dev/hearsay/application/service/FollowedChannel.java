@@ -74,6 +74,7 @@ public final class FollowedChannel {
   /** Completes when the consumer's task has ended, or has been abandoned. */
   private volatile CompletableFuture<Void> consumed = CompletableFuture.completedFuture(null);
 
+  private volatile boolean mayConsume = true;
   private volatile @Nullable Thread consumerThread;
   private @Nullable BatchFetcher readmission;
 
@@ -252,7 +253,7 @@ public final class FollowedChannel {
   }
 
   private void consumeIfDue() {
-    if (!isStopping.get() && consumed.isDone() && !consuming.isPaused() && feed.hasNext()) {
+    if (mayConsume && consumed.isDone() && !consuming.isPaused() && feed.hasNext()) {
       CompletableFuture<Void> ended = new CompletableFuture<>();
       shared.consumers().execute(() -> consume(ended));
       consumed = ended;
@@ -273,7 +274,7 @@ public final class FollowedChannel {
   }
 
   private void passAll() throws Exception {
-    while (!isStopping.get() && feed.passNext()) {
+    while (mayConsume && feed.passNext()) {
       consuming.succeeded();
     }
   }
@@ -305,8 +306,14 @@ public final class FollowedChannel {
 
   // ---- Stopping
 
+  /** Passes no further block to the consumer. The channel still stores and publishes blocks. */
+  void stopConsuming() {
+    mayConsume = false;
+  }
+
   /** Stops storing and consuming, without waiting for either. The node stays in the channel. */
   public void stop() {
+    stopConsuming();
     if (!isStopping.getAndSet(true)) {
       // A closing node waits for the tasks of this executor, and thus for the consumer's position.
       shared.consumers().execute(this::finishAfterConsumer);

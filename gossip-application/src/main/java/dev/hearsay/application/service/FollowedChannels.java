@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import static dev.hearsay.application.service.EventListeners.CALLBACK_TIMEOUT;
+
 import dev.hearsay.application.eventloop.LoopThreads;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.fetch.BatchMemory;
@@ -8,6 +10,7 @@ import dev.hearsay.application.judge.ConfigurationPool;
 import dev.hearsay.application.service.FollowedChannel.Shared;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.platform.Deadline;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +20,7 @@ final class FollowedChannels {
   private final NodeApi node;
   private final Shared shared;
   private final LoopThreads threads = new LoopThreads();
+  private final CallbackPool consumers = new CallbackPool("subscriber");
   private final Map<ChannelId, FollowedChannel> channels = new ConcurrentHashMap<>();
   private volatile boolean isStopped;
 
@@ -28,7 +32,7 @@ final class FollowedChannels {
             node.ports.blockFormat(),
             node.ports.crypto(),
             settings,
-            node.consumers,
+            consumers,
             new ConfigurationPool(),
             new BatchMemory(HeapLimits.ofThisProcess().batches()));
   }
@@ -61,10 +65,31 @@ final class FollowedChannels {
     channels.remove(name);
   }
 
-  /** Prevents all channels from calling their consumers again, because the node is closing. */
-  void stopAll() {
+  /** See {@link CallbackPool#stopWaitingForCaller}. */
+  void stopWaitingForCaller() {
+    consumers.stopWaitingForCaller();
+  }
+
+  /**
+   * Waits for the running consumers, and then for the stores to save the positions. No channel
+   * stops before all consumers have returned, because a consumer may publish in any channel.
+   */
+  void close() {
     isStopped = true;
+    channels.values().forEach(FollowedChannel::stopConsuming);
+    if (!consumers.awaitTasks(Deadline.after(CALLBACK_TIMEOUT))) {
+      EventListeners.warnOfAbandonedCallback(CALLBACK_TIMEOUT);
+      consumers.stopWaitingForAll();
+      channels.values().forEach(FollowedChannel::abandonConsumer);
+    }
     channels.values().forEach(FollowedChannel::stop);
+    Deadline saved = Deadline.after(CALLBACK_TIMEOUT);
+    consumers.awaitTasks(saved);
+    // A loop may have started one last task for its consumer, which then saves the position.
+    if (!consumers.awaitTasks(saved)) {
+      EventListeners.warnOfAbandonedCallback(CALLBACK_TIMEOUT);
+    }
+    consumers.release();
     threads.release();
   }
 }

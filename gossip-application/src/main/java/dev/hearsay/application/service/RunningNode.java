@@ -58,10 +58,10 @@ public final class RunningNode extends NodeApi implements GossipService {
   /** How long {@link #close} gives the accepted messages to leave. */
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
 
-  /** How long a running consumer can still use a closing node, for example to acknowledge. */
+  /** How long a subscription's consumer can use a closing node, for example to acknowledge. */
   private static final Duration CONSUMER_GRACE = Duration.ofSeconds(1);
 
-  /** The further wait for a consumer. It is short, because a consumer is never interrupted. */
+  /** The further wait for that consumer. It is short, because a consumer is never interrupted. */
   private static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(4);
 
   /** The maximum number of steps between updates of the view. */
@@ -463,6 +463,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   @InternalApi
   public void stopWaitingForCaller() {
     consumers.stopWaitingForCaller();
+    followed.stopWaitingForCaller();
     commands.stopWaitingForCaller();
   }
 
@@ -525,8 +526,9 @@ public final class RunningNode extends NodeApi implements GossipService {
   /** Consumers get their last moment while they can still use the node. */
   private void endConsumers() {
     subscriptions.endConsumers();
-    followed.stopAll();
-    consumers.awaitTasks(Deadline.after(CONSUMER_GRACE));
+    Deadline grace = Deadline.after(CONSUMER_GRACE);
+    followed.close();
+    consumers.awaitTasks(grace);
   }
 
   private void stopLoop() {
