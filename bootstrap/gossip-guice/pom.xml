@@ -44,6 +44,11 @@
       <artifactId>adapter-metrics</artifactId>
     </dependency>
     <dependency>
+      <!-- Applications pass a DiskStore to follow. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-disk</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>
     </dependency>

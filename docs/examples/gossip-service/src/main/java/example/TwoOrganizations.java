@@ -19,6 +19,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.ledger.DiskStore;
 import dev.hearsay.wire.TransactionPayloads;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -44,11 +45,12 @@ public class TwoOrganizations {
       }
     });
 
-    try (var a = start(first);
+    try (var store = DiskStore.open(Files.createTempDirectory("blocks"));
+        var a = start(first);
         var b = start(second.bootstrap(a.selfMembershipInfo().externalEndpoint().text()));
         var c = start(third)) {
       var channel = network.channel(CHANNEL, a.selfMembershipInfo().externalEndpoint().text());
-      var log = a.follow(channel, new InMemoryChannelStore(), (number, block) -> {});
+      var log = a.follow(channel, store, (number, block) -> {});
       b.follow(channel, new InMemoryChannelStore(), (number, block) -> {});
       c.follow(channel, new InMemoryChannelStore(), (number, block) -> print("c", textOf(block)));
 

@@ -32,6 +32,10 @@ public interface ChannelStore extends BlockReader {
   /** Records the number of the next block that the consumer needs. */
   void savePosition(long number);
 
-  /** Makes all changes durable, to the extent that this store supports durability. */
+  /**
+   * Makes all changes durable, to the extent that this store supports durability. One exception
+   * saves a store a second force per block: if a block was appended after the last {@link
+   * #savePosition}, a crash may still restore an earlier position, unless the block follows a gap.
+   */
   void force();
 }

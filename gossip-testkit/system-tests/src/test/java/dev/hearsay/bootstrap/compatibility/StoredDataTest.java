@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.BackfillableLedger;
@@ -15,6 +16,7 @@ import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.DiskStore;
 import dev.hearsay.ledger.peer.BlockLogDirectory;
 import dev.hearsay.ledger.peer.ChannelFile;
 import dev.hearsay.mvstore.MvTransientStore;
@@ -109,6 +111,23 @@ class StoredDataTest {
         assertThat(ledger.read(number).orElseThrow().toArray())
             .as("block %d, which contains the hash of its private data", number)
             .containsSequence(hash);
+      }
+    }
+    assertNoWarning();
+  }
+
+  /** Each store has blocks 1, 2, 3 and 10, and its two slots have the positions 10 and 11. */
+  @ParameterizedTest
+  @CsvSource("first")
+  void diskStoreIsReadWithoutAWarning(String version) throws IOException {
+    unpack("disk-store-" + version + ".zip", data);
+
+    try (DiskStore store = DiskStore.open(data)) {
+      assertThat(store.height()).isEqualTo(11);
+      assertThat(store.position()).isEqualTo(11);
+      assertThat(store.read(4)).isEmpty();
+      for (long number : new long[] {1, 2, 3, 10}) {
+        assertThat(store.read(number)).contains(Bytes.utf8("block " + number));
       }
     }
     assertNoWarning();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package example;
+package dev.hearsay.bootstrap.compatibility;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelStore;
@@ -15,12 +15,14 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Keeps a channel in one file, which has a record for each block and each position. A record is a
- * number, a length, the length's complement, the block and a checksum. A last record that a crash
+ * The store that users copied from the example of release 9c17d7ca9. Do not change it.
+ *
+ * <p>Keeps a channel in one file, which has a record for each block and each position. A record is
+ * a number, a length, the length's complement, the block and a checksum. A last record that a crash
  * has left incomplete is dropped. Any other damage is an error, because a writer that has lost
  * blocks would fork the chain.
  */
-public final class FileStore implements ChannelStore, Closeable {
+final class FileStore implements ChannelStore, Closeable {
   private static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
 
   /** The length in a record that holds a position instead of a block. */
@@ -32,7 +34,7 @@ public final class FileStore implements ChannelStore, Closeable {
   private long height = 1;
   private long position = 1;
 
-  public FileStore(Path path) throws IOException {
+  FileStore(Path path) throws IOException {
     file = new RandomAccessFile(path.toFile(), "rw");
     try {
       for (var record = recordAt(end); record.isPresent(); record = recordAt(end)) {
