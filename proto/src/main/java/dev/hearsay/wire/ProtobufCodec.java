@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import dev.hearsay.wire.common.Block;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -11,8 +10,8 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import java.util.Optional;
 

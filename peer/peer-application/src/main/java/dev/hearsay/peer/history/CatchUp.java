@@ -2,7 +2,6 @@
 
 package dev.hearsay.peer.history;
 
-import dev.hearsay.application.fetch.NextBlocks;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
@@ -10,15 +9,13 @@ import dev.hearsay.application.base.ReorderBuffer.Item;
 import dev.hearsay.application.fetch.BatchFetcher;
 import dev.hearsay.application.fetch.BatchResult;
 import dev.hearsay.application.fetch.BatchResult.Outcome;
-import dev.hearsay.application.fetch.FetchTarget;
-import dev.hearsay.application.fetch.FetchedBlockVerifier;
+import dev.hearsay.application.fetch.NextBlocks;
 import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.follower.Follower;
 import dev.hearsay.application.follower.MissingBlock;
 import dev.hearsay.application.judge.OwnCertificate;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -30,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
