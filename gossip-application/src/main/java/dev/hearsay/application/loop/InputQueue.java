@@ -45,6 +45,7 @@ public final class InputQueue<I> implements Scheduler<I> {
   private final Queue<I> ordinary = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Thread waiting;
   private volatile boolean closed;
+  private volatile boolean isEager;
 
   /**
    * The time at which the waiting thread will wake up on its own. The thread sets this field before
@@ -85,9 +86,14 @@ public final class InputQueue<I> implements Scheduler<I> {
    */
   public void putLazily(I input) {
     add(input, ordinary);
-    if (nextNanos - nanoTime.getAsLong() > MAX_LAZY_NANOS) {
+    if (isEager || nextNanos - nanoTime.getAsLong() > MAX_LAZY_NANOS) {
       wake();
     }
+  }
+
+  /** Sets whether no input may be delayed. The node's thread calls this before {@link #take}. */
+  public void setEager(boolean eager) {
+    isEager = eager;
   }
 
   private void add(I input, Queue<I> inputs) {

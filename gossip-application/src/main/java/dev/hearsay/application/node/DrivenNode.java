@@ -35,6 +35,13 @@ public interface DrivenNode {
    */
   default void readBlocksFrom(Function<ChannelId, BlockReader> ledgers) {}
 
+  /**
+   * Returns false if a new ledger height may wait for the next input, because no peer awaits it.
+   */
+  default boolean isHeightAwaited() {
+    return true;
+  }
+
   /** Returns the state of the node as of the last update. Thread-safe. */
   NodeView view();
 }

@@ -218,6 +218,11 @@ public final class GossipNode implements DrivenNode {
     return stop.hasStopped();
   }
 
+  @Override
+  public boolean isHeightAwaited() {
+    return !components.transferResponder.digests().isEmpty();
+  }
+
   private NodeView snapshot() {
     return new NodeView(
         components.discovery.self(),

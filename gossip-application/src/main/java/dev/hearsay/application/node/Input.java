@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
+import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelTimer;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -203,7 +204,7 @@ public sealed interface Input {
     /** A command that always succeeds, within the step that receives it. */
     sealed interface Immediate extends Command {}
 
-    /** A command that only the peer sends. */
+    /** A command that only a channel's state machines send. */
     sealed interface OfPeer extends Command {}
 
     /** A command that takes effect after the earlier commands for its channel. */
@@ -485,6 +486,9 @@ public sealed interface Input {
      */
     record FetchBlocks(ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range)
         implements OfPeer {}
+
+    /** Asks a peer whether it has stored a block, and replies if the peer answers. */
+    record AskForCopy(ChannelId channel, ChannelPeer peer, long number) implements OfPeer {}
 
     /** Lists the peers that may be sending a large response to a request of the given age. */
     record ListResponding(Duration requestAge) implements OfPeer {}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.ConnectionListener;
 import dev.hearsay.domain.connection.Rejections;
@@ -35,7 +36,7 @@ final class MessageRouter implements ConnectionListener {
   public void received(ReceivedMessage message, Now now) {
     // As in Fabric, pass-through subscribers receive messages before the tag is checked.
     List<Interest> subscribers =
-        isCompressedRange(message) ? List.of() : components.passThrough.offer(message);
+        isExtendedRange(message) ? List.of() : components.passThrough.offer(message);
     components.negativeAnswers.offered(message, subscribers.size());
     if (!TagRules.isLegal(message.signed().message())) {
       String detail = TagRules.describeIllegal(kindOf(message), message.signed().message());
@@ -56,12 +57,17 @@ final class MessageRouter implements ConnectionListener {
       case Content.Pull _ -> components.channels.receive(message, now);
       case Content.DataMessage _ -> components.channels.receive(message, now);
       case Content.StateInfo _ -> components.channels.receive(message, now);
-      case Content.StateInfoSnapshot _ -> components.channels.receive(message, now);
+      case Content.StateInfoSnapshot _ -> {
+        if (!components.copyQuestions.receive(message)) {
+          components.channels.receive(message, now);
+        }
+      }
       case Content.StateInfoPullRequest _ -> components.channels.receive(message, now);
       case Content.LeadershipMessage _ -> components.channels.receive(message, now);
       case Content.RemoteStateRequest _ -> receiveStateTransfer(subscribers, message, now);
       case Content.RemoteStateResponse response -> {
-        if (!components.blockFetches.receive(message, response)) {
+        if (!components.blockFetches.receive(message, response)
+            && !components.copyQuestions.receive(message)) {
           receiveStateTransfer(subscribers, message, now);
         }
       }
@@ -79,10 +85,15 @@ final class MessageRouter implements ConnectionListener {
     }
   }
 
-  /** Only the node's own requests permit such a response, and an application could not read it. */
-  private static boolean isCompressedRange(ReceivedMessage message) {
-    return message.content() instanceof Content.RemoteStateResponse range
-        && range.payloads().stream().anyMatch(BlockCompression::isCompressed);
+  /** Only nodes exchange digests and compressed blocks, which an application could not read. */
+  private static boolean isExtendedRange(ReceivedMessage message) {
+    boolean isDigest = BlockDigests.isMarkedBy(message.signed().message().nonce());
+    return switch (message.content()) {
+      case Content.RemoteStateRequest _ -> isDigest;
+      case Content.RemoteStateResponse(var blocks) ->
+          isDigest || blocks.stream().anyMatch(BlockCompression::isCompressed);
+      default -> false;
+    };
   }
 
   /**

@@ -75,6 +75,7 @@ final class NodeComponents {
   final PassThroughSubscribers passThrough;
   final AcknowledgedSends acknowledgedSends;
   final BlockFetches blockFetches;
+  final CopyQuestions copyQuestions;
   final WatchedLeaders leaders;
 
   // The use cases that continue in later steps, and the dispatcher of all commands.
@@ -148,6 +149,7 @@ final class NodeComponents {
                 blockExtension(setup, compression),
                 events,
                 push.strategy().isPrefixTree()));
+    copyQuestions = new CopyQuestions(self.pkiId(), channels, services.fork("copies"), outputs);
 
     // What the use cases share.
     PublishBackpressure backpressure =
@@ -194,7 +196,7 @@ final class NodeComponents {
             revalidate,
             stop,
             new LimitMemory(blockFetches, connections, channels, subscribers),
-            new PeerCommands(discovery, channels, leaders, blockFetches, outputs),
+            new PeerCommands(discovery, channels, leaders, blockFetches, copyQuestions, outputs),
             discovery,
             channels,
             connections,
@@ -334,7 +336,9 @@ final class NodeComponents {
                     new Comm.Resolver.Lookup(name),
                     () -> new Input.Resolved(name, resolver.addressesOf(name))),
             (splitsBlocks ? HeartbeatFlags.SPLITS_BLOCKS : 0)
-                | (extendsBlocks ? HeartbeatFlags.ACCEPTS_NOTICES : 0)),
+                | (extendsBlocks
+                    ? HeartbeatFlags.ACCEPTS_NOTICES | HeartbeatFlags.SENDS_DIGESTS
+                    : 0)),
         setup.created());
   }
 

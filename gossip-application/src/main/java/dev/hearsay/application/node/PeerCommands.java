@@ -10,14 +10,15 @@ import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.time.Now;
 
 /**
- * Dispatches the commands that only the peer sends, to stand in for a leader and to fetch old
- * blocks. They are not part of the gossip service's API.
+ * Dispatches the commands that only a channel's state machines send, to stand in for a leader, to
+ * fetch old blocks and to count copies. They are not part of the gossip service's API.
  */
 final class PeerCommands {
   private final Discovery discovery;
   private final ChannelState channels;
   private final WatchedLeaders leaders;
   private final BlockFetches blockFetches;
+  private final CopyQuestions copyQuestions;
   private final OutputBuffer outputs;
 
   PeerCommands(
@@ -25,11 +26,13 @@ final class PeerCommands {
       ChannelState channels,
       WatchedLeaders leaders,
       BlockFetches blockFetches,
+      CopyQuestions copyQuestions,
       OutputBuffer outputs) {
     this.discovery = discovery;
     this.channels = channels;
     this.leaders = leaders;
     this.blockFetches = blockFetches;
+    this.copyQuestions = copyQuestions;
     this.outputs = outputs;
   }
 
@@ -40,6 +43,7 @@ final class PeerCommands {
       case Command.WatchLeader(var channel, var leader) -> leaders.watch(ticket, channel, leader);
       case Command.InspectSupply block -> outputs.reply(ticket, supplyOf(block, now));
       case Command.FetchBlocks fetch -> blockFetches.send(ticket, fetch, now);
+      case Command.AskForCopy question -> copyQuestions.ask(ticket, question, now);
       case Command.ListResponding(var age) -> blockFetches.listResponding(ticket, age, now);
     }
   }

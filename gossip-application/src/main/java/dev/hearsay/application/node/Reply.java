@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.BlockSupply;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
@@ -34,6 +35,13 @@ public sealed interface Reply {
 
   /** The unverified blocks that a peer returned. */
   record Fetched(List<Payload> blocks) implements Reply {}
+
+  /**
+   * Whether a peer has stored a block with the number that it was asked about.
+   *
+   * @param digest the digest of that block, or empty if the peer has not said which block it has
+   */
+  record Stored(boolean hasBlock, Bytes digest) implements Reply {}
 
   /** The peers that may be sending a large response. */
   record Responding(List<PkiId> peers) implements Reply {}

@@ -129,6 +129,7 @@ public final class CommandSender {
       case Reply.TooFewPeers tooFew -> tooFew;
       case Reply.Queued queued -> queued;
       case Reply.Fetched fetched -> fetched;
+      case Reply.Stored stored -> stored;
       case Reply.Responding responding -> responding;
       case Reply.Supply supply -> supply;
       case Reply.UnknownChannel(var channel) -> throw new UnknownChannelException(channel);

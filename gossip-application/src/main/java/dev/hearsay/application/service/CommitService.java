@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public interface CommitService extends GossipService {
 
-  /** Reports a new ledger height, which the node handles together with its next input. */
+  /** Reports a new ledger height, which may wait for the next input unless a writer waits. */
   @InternalApi
   void ledgerGrew(Input.Command.UpdateLedgerHeight update);
 

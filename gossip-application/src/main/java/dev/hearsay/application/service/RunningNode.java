@@ -270,6 +270,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     node.start(CLOCK.get());
     while (!node.view().stopped()) {
       batch.complete(null);
+      queue.setEager(node.isHeightAwaited());
       runBatch(externalFailure == null ? queue.take() : STOP);
     }
   }

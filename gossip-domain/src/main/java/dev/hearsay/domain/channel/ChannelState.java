@@ -17,6 +17,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.StateInfo;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
@@ -294,6 +295,22 @@ public final class ChannelState implements ChannelAudience.Lookup {
   /** Makes a joined channel keep fetching the blocks that it skips, until it is left. */
   public void fetchSkipped(ChannelId channel) {
     blocksOf(channel).ifPresent(ChannelBlocks::fetchSkipped);
+  }
+
+  /**
+   * Gets a channel's stored blocks to a peer without the usual delays. A peer of another
+   * organization fetches them once it knows this node's height.
+   */
+  public void hasten(ChannelId channel, PkiId peer, Now now) {
+    node.services().messenger().pushQueuedBlocks(now);
+    if (node.identities().get(peer, now).filter(known -> !node.isOwn(known.org())).isPresent()) {
+      joined(channel).ifPresent(found -> found.publishStateInfo(now));
+    }
+  }
+
+  /** Returns whether a peer answers requests for the digest of a stored block. */
+  public boolean sendsDigests(PkiId peer) {
+    return node.signals(peer, HeartbeatFlags.SENDS_DIGESTS);
   }
 
   /** Records that this node gets a channel's blocks from an orderer. */

@@ -223,6 +223,10 @@ final class GossipChannel implements ChannelAudience {
     publisher.publish(now);
   }
 
+  void publishStateInfo(Now now) {
+    publisher.publish(now);
+  }
+
   void whenSigned(Runnable action, Now now) {
     publisher.whenSigned(action, now);
   }

@@ -29,6 +29,9 @@ public interface Messenger {
    */
   void gossip(SignedMessage message, PkiId from, Now now);
 
+  /** Pushes the blocks that {@link #gossip} has queued, without waiting for a larger batch. */
+  void pushQueuedBlocks(Now now);
+
   /** Sends an unsigned message to one peer, dialing it if necessary. */
   void send(PeerAddress target, GossipMessage message, Now now);
 

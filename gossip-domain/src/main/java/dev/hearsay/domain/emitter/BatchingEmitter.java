@@ -95,6 +95,13 @@ public final class BatchingEmitter<M> {
     setAlarm(now);
   }
 
+  /** Emits the pending messages at once, because someone is waiting for them. */
+  public void flush(Now now) {
+    if (!buffer.isEmpty()) {
+      emit(now);
+    }
+  }
+
   /** Discards the pending messages and stops emitting. */
   public void stop() {
     stopped = true;

@@ -27,6 +27,9 @@ public final class HeartbeatFlags {
   /** The node understands the notices of a peer that fetches from another organization. */
   public static final long ACCEPTS_NOTICES = 32;
 
+  /** The node answers requests for the digest of a stored block. */
+  public static final long SENDS_DIGESTS = 64;
+
   /** The flags of a node that splits large blocks. */
   public static final long SPLITS_BLOCKS =
       ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION | ACCEPTS_FLOW_CONTROL;

@@ -35,6 +35,11 @@ public final class GossipMessenger implements Messenger {
   }
 
   @Override
+  public void pushQueuedBlocks(Now now) {
+    push.flushBlocks(now);
+  }
+
+  @Override
   public void send(PeerAddress target, GossipMessage message, Now now) {
     connections.send(target, message, now);
   }

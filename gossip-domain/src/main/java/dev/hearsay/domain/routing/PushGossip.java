@@ -211,6 +211,11 @@ public final class PushGossip {
     emitter(buffer).due(now);
   }
 
+  /** Pushes the queued blocks at once. */
+  public void flushBlocks(Now now) {
+    blocks.flush(now);
+  }
+
   /** Discards all queued messages and stops pushing. */
   public void stop() {
     blocks.stop();

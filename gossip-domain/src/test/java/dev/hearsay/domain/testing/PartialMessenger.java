@@ -22,6 +22,9 @@ public abstract class PartialMessenger implements Messenger {
   }
 
   @Override
+  public void pushQueuedBlocks(Now now) {}
+
+  @Override
   public void send(PeerAddress target, GossipMessage message, Now now) {
     throw unexpected("send");
   }

@@ -14,7 +14,9 @@ import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.block.RequiredBlocks;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.missing.Arrival;
+import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.block.serve.BlockServer;
+import dev.hearsay.domain.block.serve.DigestRequests;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.block.state.BlockCarrier;
 import dev.hearsay.domain.block.state.BlockContext;
@@ -31,11 +33,13 @@ import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.event.ResourceUsage;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.BlockEncoding;
+import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
@@ -113,6 +117,7 @@ public final class ChannelBlocks {
   private final BlockGate gate;
   private final AcceptedBlocks accepted;
   private final BlockServer server;
+  private final DigestRequests digests;
   private final BlockFetcher fetcher;
   private final BlockExtension extension;
   private final DuplicatePushDetector duplicatePushes = new DuplicatePushDetector();
@@ -164,6 +169,7 @@ public final class ChannelBlocks {
     this.sweepInterval = context.sweepInterval();
     this.accepted = new AcceptedBlocks(context, listener);
     this.server = new BlockServer(context, responder);
+    this.digests = responder.digests();
     this.fetcher = new BlockFetcher(context, server, new Fetched());
     this.extension = extensions.apply(new Host(context, fetcher, this::admitAssembled));
   }
@@ -323,6 +329,9 @@ public final class ChannelBlocks {
   private void forward(SignedMessage block, long number, PkiId from, Now now) {
     extension.forwarding(block, number, from, now);
     messenger.gossip(block, from, now);
+    if (digests.isAwaited(new BlockId(number, channel))) {
+      messenger.pushQueuedBlocks(now);
+    }
   }
 
   // ---- calls from the application
@@ -379,6 +388,7 @@ public final class ChannelBlocks {
       fetcher.source().ledgerOvertook();
     }
     accepted.ledgerHeight(height, lastHash, now);
+    digests.answerBelow(channel, height, now);
   }
 
   /** Forgets a block that the ledger has discarded, and the blocks that extend it. */
@@ -462,11 +472,22 @@ public final class ChannelBlocks {
     }
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
+      case Content.RemoteStateRequest range when BlockDigests.isMarkedBy(nonce) ->
+          receiveDigestRequest(message.from(), nonce, range.first(), now);
       case Content.RemoteStateRequest range ->
           server.answerRange(message.from(), isFromOwnOrg, nonce, range, now);
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);
+    }
+  }
+
+  /** A writer is waiting for copies of the block, so no peer's copy should wait for a batch. */
+  private void receiveDigestRequest(ConnectionInfo from, long nonce, long number, Now now) {
+    messenger.pushQueuedBlocks(now);
+    digests.hold(from, nonce, new BlockId(number, channel));
+    if (delivered.isInLedger(number)) {
+      digests.answerBelow(channel, number + 1, now);
     }
   }
 

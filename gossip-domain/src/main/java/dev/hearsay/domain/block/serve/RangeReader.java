@@ -16,8 +16,8 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.ChannelAuthorizer;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.pull.PullTopic;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads requested blocks from memory or from the application's ledger, provided that the requesting
@@ -42,7 +43,7 @@ final class RangeReader {
   /** The number of bytes reserved for everything in a response other than its blocks. */
   private static final int OVERHEAD_BYTES = 1_024;
 
-  private final ChannelAuthorizer crypto;
+  private final MessageCryptoService crypto;
   private final MessageCodec codec;
   private final Function<ChannelId, BlockReader> ledgers;
   private final int maxBytes;
@@ -87,7 +88,7 @@ final class RangeReader {
    * @param maxMessageBytes the size of the largest message that the transport can send
    */
   RangeReader(
-      ChannelAuthorizer crypto,
+      MessageCryptoService crypto,
       MessageCodec codec,
       Function<ChannelId, BlockReader> ledgers,
       int maxMessageBytes) {
@@ -112,10 +113,15 @@ final class RangeReader {
   }
 
   private GossipMessage rangeFor(Request request) {
-    Content content =
-        new RemoteStateResponse(itemsOf(request, block -> block, BlockMessages::payloadOf));
+    UnaryOperator<Payload> sent =
+        BlockDigests.isMarkedBy(request.format().nonce()) ? this::digestOf : block -> block;
+    Content content = new RemoteStateResponse(itemsOf(request, sent, BlockMessages::payloadOf));
     return new GossipMessage(
         request.format().nonce(), request.channel(), TagRules.tagFor(content), content);
+  }
+
+  private Payload digestOf(Payload block) {
+    return new Payload(block.number(), BlockDigests.of(block.block(), crypto), List.of());
   }
 
   private GossipMessage updateFor(Request request) {

@@ -14,7 +14,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.ChannelAuthorizer;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -70,6 +70,7 @@ public final class StateTransferResponder {
   private final Offload<Completed> offload;
   private final Rejections rejections;
   private final Map<RangeFor, Read> reading = new HashMap<>();
+  private final DigestRequests digests = new DigestRequests(this);
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
   /** The first block of each response that may not have been sent completely. */
@@ -133,7 +134,7 @@ public final class StateTransferResponder {
   /**
    * Creates a responder with no pending requests.
    *
-   * @param crypto the authorizer that evaluates Readers policies
+   * @param crypto evaluates Readers policies, and hashes blocks
    * @param ledgers the ledger for each channel, or an empty ledger if the application has none
    * @param unsentBytes the number of bytes queued for slow peers
    * @param offload the offload that reads the blocks and passes the results to {@link #complete}
@@ -141,7 +142,7 @@ public final class StateTransferResponder {
    */
   public StateTransferResponder(
       NodeServices<?> services,
-      ChannelAuthorizer crypto,
+      MessageCryptoService crypto,
       Function<ChannelId, BlockReader> ledgers,
       LongSupplier unsentBytes,
       Offload<Completed> offload,
@@ -263,6 +264,11 @@ public final class StateTransferResponder {
   private void send(RangeReader.Request request, SignedMessage response, Now now) {
     messenger.respond(request.from(), response, now);
     request.first().ifPresent(first -> unsent.put(new Route(request.from()), first));
+  }
+
+  /** Returns the requests that wait for a ledger to grow. */
+  public DigestRequests digests() {
+    return digests;
   }
 
   /** Returns the number of queued requests and the queue's limit. */
