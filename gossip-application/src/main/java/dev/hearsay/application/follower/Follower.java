@@ -230,11 +230,16 @@ public final class Follower {
 
   /** Like {@link #force}, but lets the next blocks of a stream share the cost. */
   public void forceSoon() {
-    forceTimer.accept(forces.untilDue(loop.now()));
+    forceTimer.accept(untilForceIsDue());
+  }
+
+  /** Returns how long a block of a stream may wait for later blocks before it is forced. */
+  public Duration untilForceIsDue() {
+    return forces.untilDue(loop.now());
   }
 
   private void forceWhenDue() {
-    if (forces.untilDue(loop.now()).isZero()) {
+    if (untilForceIsDue().isZero()) {
       makeDurable();
     } else {
       forceSoon();

@@ -2,6 +2,7 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.application.service.RecentPushes.Push;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.platform.Deadline;
@@ -16,7 +17,7 @@ final class BlockingLog implements ChannelLog {
   private final NodeApi node;
   private final ChannelId name;
   private final FollowedChannel channel;
-  private final LastPush lastPush = new LastPush();
+  private final RecentPushes pushes;
 
   /** Completes when the application may follow the channel again. */
   private final CompletableFuture<Void> released;
@@ -27,6 +28,7 @@ final class BlockingLog implements ChannelLog {
     this.node = node;
     this.name = name;
     this.channel = channel;
+    this.pushes = new RecentPushes(channel.publisher()::hurry);
     this.released =
         channel
             .stopped()
@@ -50,6 +52,21 @@ final class BlockingLog implements ChannelLog {
 
   @Override
   public void publish(long number, Bytes block) {
+    publish(number, block, /* waits= */ true, new CompletableFuture<>());
+  }
+
+  @Override
+  public CompletionStage<Void> publishAsync(long number, Bytes block) {
+    Arguments.requirePresent("block", block);
+    // The next block can be verified only once an update is in effect.
+    boolean isUpdate = node.ports.codec().configSequenceOf(block).isPresent();
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    publish(number, block, /* waits= */ isUpdate, result);
+    // The application's stages must not run on the channel's loop.
+    return result.whenCompleteAsync((_, _) -> {}, node.consumers).minimalCompletionStage();
+  }
+
+  private void publish(long number, Bytes block, boolean waits, CompletableFuture<Void> result) {
     Arguments.requirePresent("block", block);
     requireOpen();
     if (!node.isInOrJoining(name)) {
@@ -59,7 +76,7 @@ final class BlockingLog implements ChannelLog {
     boolean wasInterrupted = Thread.interrupted();
     try {
       channel.publisher().verify(number, block);
-      lastPush.followWith(accepted -> storeAndPush(number, block, accepted));
+      pushes.followWith(waits, () -> storeAndPush(number, block, waits, result));
     } finally {
       if (wasInterrupted) {
         Thread.currentThread().interrupt();
@@ -67,14 +84,28 @@ final class BlockingLog implements ChannelLog {
     }
   }
 
-  /** Waits until the block is stored, and returns the stage of its push. */
-  private CompletionStage<Void> storeAndPush(
-      long number, Bytes block, CompletableFuture<Reply> accepted) {
+  /** A block that is not stored needs no room, and only its own result and verdict fail. */
+  private Push storeAndPush(
+      long number, Bytes block, boolean waits, CompletableFuture<Void> result) {
     CompletableFuture<Void> durable = new CompletableFuture<>();
-    CompletionStage<Void> pushed =
+    CompletableFuture<Reply> accepted = new CompletableFuture<>();
+    CompletableFuture<Void> room =
         durable.thenCompose(_ -> node.gossipBlock(name, number, block, accepted));
-    Await.uninterruptibly(channel.publisher().store(number, block, durable));
-    return pushed;
+    CompletionStage<Void> stored = channel.publisher().store(number, block, durable, waits);
+    if (waits) {
+      Await.uninterruptibly(stored);
+    }
+    var _ =
+        stored.whenComplete((_, failure) -> {
+          if (failure == null) {
+            result.complete(null);
+          } else {
+            result.completeExceptionally(failure);
+            room.complete(null);
+          }
+        });
+    CompletionStage<?> verdict = stored.thenCompose(_ -> CompletableFuture.anyOf(accepted, room));
+    return new Push(verdict, room, block.length());
   }
 
   @Override
@@ -89,9 +120,13 @@ final class BlockingLog implements ChannelLog {
     requireOpen();
     Deadline start = Deadline.after(Duration.ZERO);
     try {
-      lastPush.awaitVerdict(timeout); // Peers may have this height with another writer's block.
-      Duration remaining = timeout.plusNanos(start.remainingNanos());
-      Await.peersWithBlock(node, name, height() - 1, peers, remaining);
+      pushes.awaitVerdict(timeout);
+      if (height() == 1) {
+        Await.peersWithBlock(node, name, 0, peers, timeout); // Each peer has the join block.
+      } else {
+        Await.result(channel.checkCopies(peers), timeout.plusNanos(start.remainingNanos()))
+            .await(timeout.plusNanos(start.remainingNanos()), this::requireOpen);
+      }
     } catch (UnknownChannelException left) {
       requireOpen();
       throw left;

@@ -4,6 +4,7 @@ package dev.hearsay.application.service;
 import dev.hearsay.domain.id.Bytes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -48,6 +49,21 @@ public interface ChannelLog extends AutoCloseable {
   void publish(long number, Bytes block);
 
   /**
+   * Works like {@link #publish}, but does not wait for the store, so that a burst of blocks shares
+   * the cost of becoming durable. The block may wait 50 ms for later ones, or longer on a slow
+   * disk, unless you call {@link #awaitCopies} or {@link #publish}. No peer gets a block before the
+   * store has it. This method waits only while 256 blocks or 8 MiB are ahead of the store or the
+   * network, and for a configuration update. Count the block numbers yourself, because {@link
+   * #height} lags behind.
+   *
+   * <p>This method throws the exceptions of {@link #publish}, or fails the stage with them. After a
+   * block has failed, the later blocks fail too, and so does {@link #awaitCopies}.
+   *
+   * @return a stage that completes when the block is durable
+   */
+  CompletionStage<Void> publishAsync(long number, Bytes block);
+
+  /**
    * Continues without the configuration update in a block, which the log could not validate. Has no
    * effect unless the log is waiting for a decision about that block.
    *
@@ -56,13 +72,19 @@ public interface ChannelLog extends AutoCloseable {
   void ignoreUpdate(long number);
 
   /**
-   * Waits until enough peers report that they have stored as many blocks as this log has now. Only
-   * heights are compared, so a channel must have one writer at a time.
+   * Waits until enough peers have durably stored this log's last block. That includes the blocks
+   * that have been passed to {@link #publishAsync}. A peer counts only if, in its current run, its
+   * store has this very block. If the crypto adapter supplies hashes, the peer's earlier blocks are
+   * then the same too.
    *
-   * @throws TimeoutException if too few peers reported that height in time, or the node has not
+   * <p>A confirmation takes one round trip. A Fabric peer or a node of an earlier release must
+   * announce its height and return the block instead, which can take seconds.
+   *
+   * @throws TimeoutException if too few peers confirmed the block in time, or the node has not
    *     pushed the last published block yet
-   * @throws ForkedBlockException if the node has refused to push the last published block, because
-   *     another writer's block arrived first
+   * @throws ForkedBlockException if too few peers confirmed the block in time, and one of them has
+   *     another valid block with this number. Also if the node has refused to push the last
+   *     published block, because another writer's block arrived first
    * @throws IllegalStateException if the log is closed
    */
   void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;

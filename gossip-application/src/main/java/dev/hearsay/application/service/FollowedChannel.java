@@ -17,6 +17,7 @@ import dev.hearsay.application.store.StoreConfigurations;
 import dev.hearsay.application.store.StoreTarget;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -127,9 +128,7 @@ public final class FollowedChannel {
                 step -> saving.attempt(step::run)),
             this::stored);
     this.follower = new Follower(store, node, loop, this::followerStopped);
-    int maxBytes = shared.settings().checks().maxBlockBytes();
-    this.publisher =
-        new StorePublisher(channel, store, configurations, follower, loop, crypto, maxBytes);
+    this.publisher = new StorePublisher(channel, store, configurations, follower, loop, shared);
     CallWatch calls = new CallWatch(timeout, loop::now);
     this.feed =
         new ConsumerFeed(store, configurations, follower, shared.format(), request, calls, loop);
@@ -171,10 +170,7 @@ public final class FollowedChannel {
           }
         };
     return new BatchFetcher(
-        target,
-        List.of(new PeerSource(ports, _ -> localPeers())),
-        new Semaphore(1),
-        ports);
+        target, List.of(new PeerSource(ports, _ -> localPeers())), new Semaphore(1), ports);
   }
 
   private List<NetworkMember> localPeers() {
@@ -202,6 +198,7 @@ public final class FollowedChannel {
   }
 
   private void followerStopped(Optional<Throwable> failure) {
+    var _ = publisher.force();
     failure
         .filter(cause -> !(cause instanceof RefusedBlockException))
         .ifPresent(cause -> Follower.log(node.channel(), cause));
@@ -292,6 +289,19 @@ public final class FollowedChannel {
   /** Returns the means of storing the application's own blocks. */
   public StorePublisher publisher() {
     return publisher;
+  }
+
+  /** Returns a check for copies of the last durable block, which must exist. */
+  public CompletionStage<CopyCheck> checkCopies(int peers) {
+    StoreTarget.End end = store.durableEnd();
+    long last = end.height() - 1;
+    CompletableFuture<Bytes> digest =
+        end.lastHash().isEmpty()
+            ? CompletableFuture.supplyAsync(
+                () -> BlockDigests.of(store.read(last).orElseThrow(), shared.crypto()),
+                loop::execute)
+            : CompletableFuture.completedFuture(end.lastHash());
+    return digest.thenApply(it -> new CopyCheck(node, shared.crypto(), last, it, peers));
   }
 
   /** See {@link ChannelLog#height}. */

@@ -15,28 +15,61 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the blocks that the application publishes in a followed channel. A block that the channel
  * would discard or stop at is refused first, because a store keeps every block for good.
  * Thread-safe.
  *
- * @param maxMessageBytes the size of the largest block message that this node would accept
+ * <p>Blocks that nobody waits for are forced on the follower's schedule, so a burst shares its
+ * forces.
  */
 @InternalApi
-public record StorePublisher(
-    ChannelId channel,
-    StoreTarget store,
-    StoreConfigurations configurations,
-    Follower follower,
-    EventLoop loop,
-    MessageCryptoService crypto,
-    int maxMessageBytes) {
+public final class StorePublisher {
 
   /** An upper bound on the size of a block message, excluding the block. */
   private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
+
+  private final ChannelId channel;
+  private final StoreTarget store;
+  private final StoreConfigurations configurations;
+  private final Follower follower;
+  private final EventLoop loop;
+  private final MessageCryptoService crypto;
+  private final int maxMessageBytes;
+
+  /** The steps that have not begun. The caller limits their number. */
+  private final Queue<Supplier<CompletionStage<?>>> queue = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean isBusy = new AtomicBoolean();
+  private final AtomicBoolean hasUnawaitedBlocks = new AtomicBoolean();
+
+  /** Completes once the appended blocks have been forced, or the attempt has failed. */
+  private @Nullable CompletableFuture<Void> nextForce;
+
+  StorePublisher(
+      ChannelId channel,
+      StoreTarget store,
+      StoreConfigurations configurations,
+      Follower follower,
+      EventLoop loop,
+      FollowedChannel.Shared shared) {
+    this.channel = channel;
+    this.store = store;
+    this.configurations = configurations;
+    this.follower = follower;
+    this.loop = loop;
+    this.crypto = shared.crypto();
+    this.maxMessageBytes = shared.settings().checks().maxBlockBytes();
+  }
 
   /** Checks what a peer would check on arrival. */
   public void verify(long number, Bytes block) {
@@ -68,27 +101,80 @@ public record StorePublisher(
    *
    * @param durable completes as soon as the block is durable, which is the moment to push it. The
    *     node must get the block before the height, or it would not notice another writer's block
+   * @param waits whether the caller waits for the block. Its thread then does the work if it can
    * @return a stage that completes after {@code durable}, once any configuration in the block is in
    *     effect
    */
-  public CompletionStage<Void> store(long number, Bytes block, CompletableFuture<Void> durable) {
+  public CompletionStage<Void> store(
+      long number, Bytes block, CompletableFuture<Void> durable, boolean waits) {
     BlockLink link = crypto.linkOf(block);
-    Runnable finish =
-        () -> {
-          if (!durable.isDone()) {
-            requireStored(number, block, link);
-            durable.complete(null);
-          }
-        };
-    return CompletableFuture.supplyAsync(
-            () -> begin(number, block, link, durable).thenRun(finish), loop::call)
-        .thenCompose(stage -> stage);
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    CompletionStage<Void> appended = turn.thenCompose(_ -> begin(number, block, link, durable));
+    CompletionStage<Void> stored =
+        appended
+            .thenCompose(_ -> planForce(waits))
+            .thenRun(() -> finish(number, block, link, durable));
+    queue.add(() -> {
+      turn.complete(null);
+      return appended;
+    });
+    hasUnawaitedBlocks.set(!waits);
+    runSteps(waits ? loop::call : loop::execute);
+    return stored;
+  }
+
+  /** Forces the blocks that have been published so far, because someone now waits for them. */
+  void hurry() {
+    if (hasUnawaitedBlocks.getAndSet(false)) {
+      queue.add(this::force);
+      runSteps(loop::execute);
+    }
+  }
+
+  private void runSteps(Executor onLoop) {
+    if (!queue.isEmpty() && !isBusy.getAndSet(true)) {
+      onLoop.execute(this::runNextStep);
+    }
+  }
+
+  /** Runs one step after another, because each block is checked against its predecessor. */
+  private void runNextStep() {
+    Supplier<CompletionStage<?>> step = queue.poll();
+    if (step == null) {
+      isBusy.set(false);
+      runSteps(loop::execute);
+    } else {
+      var _ = step.get().whenComplete((_, _) -> runNextStep());
+    }
+  }
+
+  private CompletionStage<Void> planForce(boolean isAwaited) {
+    if (nextForce == null) {
+      nextForce = new CompletableFuture<>();
+      if (!isAwaited) {
+        loop.after(follower.untilForceIsDue(), this::force);
+      }
+    }
+    return isAwaited ? force() : nextForce;
+  }
+
+  /** Ends the wait of the appended blocks, also if the follower has stopped. Runs on the loop. */
+  CompletionStage<Void> force() {
+    CompletableFuture<Void> forced = nextForce;
+    if (forced == null) {
+      return CompletableFuture.completedStage(null);
+    }
+    nextForce = null;
+    var _ = follower.request(follower::force).whenComplete((_, _) -> forced.complete(null));
+    return forced;
   }
 
   /** Passes a new block to the follower, which completes {@code durable} if it stores this copy. */
   private CompletionStage<Void> begin(
       long number, Bytes block, BlockLink link, CompletableFuture<Void> durable) {
-    store.write(); // A failing store must not collect further blocks in memory.
+    if (store.isFailing()) {
+      store.write(); // A failing store must not collect further blocks in memory.
+    }
     if (isBelow(number, store.height())) {
       return CompletableFuture.completedStage(null);
     }
@@ -105,8 +191,14 @@ public record StorePublisher(
           var _ = done.thenAccept(durable::complete);
         }
       });
-      follower.force();
     });
+  }
+
+  private void finish(long number, Bytes block, BlockLink link, CompletableFuture<Void> durable) {
+    if (!durable.isDone()) {
+      requireStored(number, block, link);
+      durable.complete(null);
+    }
   }
 
   private void requireAcceptable(long number, Bytes block, BlockLink link) {

@@ -46,6 +46,9 @@ public final class StoreTarget implements CommitTarget {
    */
   public record Needs(long first, long requiredFrom) {}
 
+  /** The last block's number plus one, and its hash, which is empty if it is unknown. */
+  public record End(long height, Bytes lastHash) {}
+
   private final ChannelGossip node;
   private final ChannelStore store;
   private final MessageCryptoService crypto;
@@ -71,8 +74,9 @@ public final class StoreTarget implements CommitTarget {
   private boolean hasAdvanced;
 
   private boolean hasUnsavedPosition;
+  private boolean isFailing;
   private boolean isClosed;
-  private volatile long durableHeight;
+  private volatile End durableEnd;
   private volatile long position;
 
   /**
@@ -100,10 +104,10 @@ public final class StoreTarget implements CommitTarget {
     this.attempts = attempts;
     this.onDurable = onDurable;
     this.height = higher(store.height(), 1);
-    this.durableHeight = height;
     this.position = higher(higher(store.position(), 1), needs.first());
     Bytes genesisHash = configurations.joinNumber() == 0 ? joinLink.hash() : Bytes.EMPTY;
     this.lastHash = height == 1 ? genesisHash : crypto.linkOf(lastBlock()).hash();
+    this.durableEnd = new End(height, lastHash);
   }
 
   private Bytes lastBlock() {
@@ -196,6 +200,7 @@ public final class StoreTarget implements CommitTarget {
     if (notDurable.isEmpty()) {
       return;
     }
+    isFailing = true;
     for (Item item : notDurable) {
       long stored = higher(store.height(), 1); // After a failure, the store may have some blocks.
       if (isBelow(stored, item.number()) && isBelow(store.position(), item.number())) {
@@ -207,15 +212,16 @@ public final class StoreTarget implements CommitTarget {
       }
     }
     store.force();
+    isFailing = false;
     notDurable.clear();
-    durableHeight = height;
+    durableEnd = new End(height, lastHash);
     onDurable.run();
   }
 
   /** {@inheritDoc} Only durable blocks are returned. Thread-safe. */
   @Override
   public Optional<Bytes> read(long number) {
-    return isBelow(number, durableHeight) ? store.read(number) : Optional.empty();
+    return isBelow(number, durableHeight()) ? store.read(number) : Optional.empty();
   }
 
   /** Returns whether exactly this block has been accepted, even if it is not durable yet. */
@@ -227,7 +233,17 @@ public final class StoreTarget implements CommitTarget {
 
   /** Returns the last durable block's number plus one. Thread-safe. */
   public long durableHeight() {
-    return durableHeight;
+    return durableEnd.height();
+  }
+
+  /** Returns the end of the durable blocks. Thread-safe. */
+  public End durableEnd() {
+    return durableEnd;
+  }
+
+  /** Returns whether the last attempt to write has failed. */
+  public boolean isFailing() {
+    return isFailing;
   }
 
   // ---- Gaps

@@ -15,6 +15,7 @@ import dev.hearsay.application.service.UnreliableStore;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelStore;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A node that follows a channel with the production classes, and a store that outlives it. */
@@ -44,6 +46,9 @@ final class FollowedMember implements SimulationListener {
 
   /** Gets each block that the consumer takes. */
   BlockConsumer observer = (_, _) -> {};
+
+  /** Wraps the crypto service that the channel calls. */
+  UnaryOperator<MessageCryptoService> cryptoWrapper = UnaryOperator.identity();
 
   private final Simulation simulation;
   private @Nullable Run run;
@@ -72,7 +77,7 @@ final class FollowedMember implements SimulationListener {
         new FollowedChannel.Shared(
             new KeylessBlockCodec(simulation.codec()),
             new FlaggedBlockFormat(),
-            node.crypto(),
+            cryptoWrapper.apply(node.crypto()),
             simulation.settings().node().channels().blocks(),
             consumers::execute,
             new ConfigurationPool(),
@@ -101,7 +106,7 @@ final class FollowedMember implements SimulationListener {
     current.channel().publisher().verify(number, block);
     CompletableFuture<Void> durable = new CompletableFuture<>();
     var _ = durable.thenCompose(_ -> current.gossip().publish(number, block));
-    return current.channel().publisher().store(number, block, durable);
+    return current.channel().publisher().store(number, block, durable, /* waits= */ true);
   }
 
   /** Puts a configuration into effect, as {@code joinChan} does. */

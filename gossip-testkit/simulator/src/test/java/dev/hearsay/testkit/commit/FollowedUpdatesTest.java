@@ -36,6 +36,7 @@ import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.simulation.BlockContent;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,6 +198,18 @@ final class FollowedUpdatesTest {
 
     assertWaits(log, "block 2 of channel 'trade' has a configuration that was rejected");
     awaitUntil(() -> received.equals(List.of(1L)));
+  }
+
+  @Test
+  void eachBlockOfABurstIsVerifiedUnderTheUpdateBeforeIt() throws Exception {
+    order(Kind.TRANSACTIONS, Kind.ORDERER_CHANGE, Kind.TRANSACTIONS, Kind.ORDERER_CHANGE);
+    order(Kind.TRANSACTIONS);
+    ChannelLog log = follow(start("a"), 0);
+
+    LongStream.rangeClosed(1, 5).forEach(number -> log.publishAsync(number, block(number)));
+
+    log.awaitCopies(0, Duration.ofMinutes(1));
+    assertThat(log.height()).isEqualTo(6);
   }
 
   @Test

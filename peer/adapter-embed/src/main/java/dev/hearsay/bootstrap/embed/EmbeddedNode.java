@@ -28,6 +28,7 @@ import dev.hearsay.peer.channel.LedgerPublisher;
 import dev.hearsay.peer.startup.FullNode;
 import dev.hearsay.platform.Threads;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -218,10 +219,7 @@ public final class EmbeddedNode implements AutoCloseable {
           "a block consumer or ledger cannot publish: do it on another thread");
     }
     requireOpen();
-    ChannelId channel =
-        BlockHeadline.of(block, BlockLink.UNKNOWN)
-            .map(BlockHeadline::channel)
-            .orElseThrow(() -> new IllegalArgumentException("not a block, or a damaged one"));
+    ChannelId channel = headlineOf(block).channel();
     try {
       publisher
           .publish(channel, block)
@@ -235,8 +233,33 @@ public final class EmbeddedNode implements AutoCloseable {
     callbacks.flush();
   }
 
+  /**
+   * Waits until enough other peers have durably stored a block, such as one that this node has
+   * published. A peer counts only if, in its current run, its ledger has this very block. A Fabric
+   * peer or a node of an earlier release takes up to a few seconds to show that.
+   *
+   * @throws TimeoutException if too few peers confirmed the block in time
+   * @throws ForkedBlockException if too few peers confirmed the block in time, and one of them has
+   *     another valid block with this number
+   * @throws IllegalArgumentException if the data is not a block, or {@code peers} is negative
+   * @throws UnknownChannelException if the node is not in the block's channel
+   * @throws IllegalStateException if the node has stopped
+   */
+  public void awaitCopies(Bytes block, int peers, Duration timeout)
+      throws InterruptedException, TimeoutException {
+    BlockHeadline headline = headlineOf(block);
+    publisher
+        .checkCopies(headline.channel(), headline.number(), block, peers)
+        .await(timeout, this::requireOpen);
+  }
+
+  private static BlockHeadline headlineOf(Bytes block) {
+    return BlockHeadline.of(block, BlockLink.UNKNOWN)
+        .orElseThrow(() -> new IllegalArgumentException("not a block, or a damaged one"));
+  }
+
   private void requireOpen() {
-    if (callbacks.isClosing()) {
+    if (callbacks.isClosing() || service.hasFailed()) {
       throw new IllegalStateException("the node has stopped");
     }
   }

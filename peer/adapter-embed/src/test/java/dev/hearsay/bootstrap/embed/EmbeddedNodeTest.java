@@ -47,6 +47,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -214,6 +215,29 @@ class EmbeddedNodeTest {
       assertThatThrownBy(() -> node.publish(other))
           .isInstanceOf(ForkedBlockException.class)
           .hasMessageContaining("block 1 of channel 'mychannel' is not published");
+    }
+  }
+
+  @Test
+  void copyCountsOnlyIfAPeersLedgerHasThatVeryBlock() throws Exception {
+    Path log = folder.resolve("blocks.log");
+    try (EmbeddedNode first = network.first().channel(network.genesis()).start();
+        EmbeddedNode second =
+            network.second(first).channel(network.genesis(), log, this::receive).start()) {
+      Bytes one = block("one");
+      Bytes other = network.orderer().next("another one").serialized();
+      first.publish(one);
+
+      first.awaitCopies(one, 1, TIMEOUT);
+
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> first.awaitCopies(other, 1, Duration.ofSeconds(1)))
+                  .isInstanceOf(ForkedBlockException.class));
+      // The first node reports the height and has the block in memory, but keeps no ledger.
+      assertThatThrownBy(() -> second.awaitCopies(one, 1, Duration.ofSeconds(1)))
+          .isInstanceOf(TimeoutException.class);
     }
   }
 

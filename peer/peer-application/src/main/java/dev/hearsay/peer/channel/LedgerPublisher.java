@@ -3,10 +3,13 @@
 package dev.hearsay.peer.channel;
 
 import dev.hearsay.application.follower.RefusedBlockException;
+import dev.hearsay.application.service.CommitService;
+import dev.hearsay.application.service.CopyCheck;
 import dev.hearsay.application.service.ForkedBlockException;
-import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.ServiceGossip;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
@@ -20,14 +23,14 @@ import java.util.concurrent.CompletionException;
 
 /** Publishes blocks through a node on behalf of an operator or an application. Thread-safe. */
 public final class LedgerPublisher {
-  private final GossipService service;
+  private final CommitService service;
   private final MessageCryptoService crypto;
   private final BlockFormat format;
   private final ChannelManager channels;
 
   /** Creates a publisher for a node that has joined {@code channels}. */
   @InternalApi
-  public LedgerPublisher(GossipService service, CommitPorts ports, ChannelManager channels) {
+  public LedgerPublisher(CommitService service, CommitPorts ports, ChannelManager channels) {
     this.service = service;
     this.crypto = ports.crypto();
     this.format = ports.format();
@@ -93,6 +96,13 @@ public final class LedgerPublisher {
         case null, default -> throw failed;
       };
     }
+  }
+
+  /** Returns a check for the copies that other peers have of a block. */
+  @InternalApi
+  public CopyCheck checkCopies(ChannelId channel, long number, Bytes block, int peers) {
+    Bytes digest = BlockDigests.of(block, crypto);
+    return new CopyCheck(new ServiceGossip(service, channel), crypto, number, digest, peers);
   }
 
   private boolean isLeftOrLeaving(ChannelId channel) {
