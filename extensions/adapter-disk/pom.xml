@@ -43,6 +43,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The child process fixture -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
