@@ -17,9 +17,10 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.time.Now;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.Queue;
 
 /**
  * Asks a peer whether it has stored a block. A peer that does not send {@linkplain BlockDigests
@@ -37,12 +38,12 @@ final class CopyQuestions {
   private final OutputBuffer outputs;
 
   /** The unanswered questions, oldest first. */
-  private final SequencedMap<Key, Waiting> waiting = new LinkedHashMap<>();
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-  /** Identifies an answer. A StateInfo snapshot has the nonce 0. */
+  /** Identifies an answer. A StateInfo snapshot has the nonce 0, and answers several questions. */
   private record Key(PkiId peer, ChannelId channel, long nonce) {}
 
-  private record Waiting(long ticket, long number) {}
+  private record Waiting(Key answer, long ticket, long number) {}
 
   CopyQuestions(PkiId self, ChannelState channels, NodeServices<?> services, OutputBuffer outputs) {
     this.self = self;
@@ -63,11 +64,9 @@ final class CopyQuestions {
       return;
     }
     long nonce = sendsDigests ? BlockDigests.newNonce(services.randomness()) : 0;
-    Waiting replaced = waiting.put(new Key(peer, channel, nonce), new Waiting(ticket, number));
-    if (replaced != null) {
-      outputs.reply(replaced.ticket(), NOT_STORED);
-    } else if (waiting.size() > MAX_WAITING) {
-      outputs.reply(waiting.pollFirstEntry().getValue().ticket(), NOT_STORED);
+    waiting.add(new Waiting(new Key(peer, channel, nonce), ticket, number));
+    if (waiting.size() > MAX_WAITING) {
+      outputs.reply(waiting.remove().ticket(), NOT_STORED);
     }
     Content request =
         sendsDigests
@@ -78,15 +77,15 @@ final class CopyQuestions {
     services.messenger().send(question.peer().member().address(), message, now);
   }
 
-  /** Replies to the question that a message answers, and returns false if there is none. */
+  /** Replies to the questions that a message answers, and returns false if there are none. */
   boolean receive(ReceivedMessage answer) {
     GossipMessage message = answer.signed().message();
-    PkiId peer = answer.from().peer().pkiId();
-    Waiting question = waiting.remove(new Key(peer, message.channel(), message.nonce()));
-    if (question != null) {
-      outputs.reply(question.ticket(), read(message.content(), peer, question.number()));
+    Key key = new Key(answer.from().peer().pkiId(), message.channel(), message.nonce());
+    List<Waiting> answered = waiting.stream().filter(each -> each.answer().equals(key)).toList();
+    for (Waiting question : answered) {
+      outputs.reply(question.ticket(), read(message.content(), key.peer(), question.number()));
     }
-    return question != null;
+    return waiting.removeAll(answered);
   }
 
   private Reply read(Content answer, PkiId peer, long number) {

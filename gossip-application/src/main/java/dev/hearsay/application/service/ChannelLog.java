@@ -56,10 +56,12 @@ public interface ChannelLog extends AutoCloseable {
    * network, and for a configuration update. Count the block numbers yourself, because {@link
    * #height} lags behind.
    *
-   * <p>This method throws the exceptions of {@link #publish}, or fails the stage with them. After a
-   * block has failed, the later blocks fail too, and so does {@link #awaitCopies}.
+   * <p>This method throws the exceptions of {@link #publish}, or fails the stage with them. A block
+   * fails if its predecessor is missing. If the last stage has failed, {@link #awaitCopies} throws
+   * that exception until you publish a block again.
    *
-   * @return a stage that completes when the block is durable
+   * @return a stage that completes when the block is durable. Stages complete on several threads,
+   *     and in any order
    */
   CompletionStage<Void> publishAsync(long number, Bytes block);
 
@@ -78,7 +80,8 @@ public interface ChannelLog extends AutoCloseable {
    * then the same too.
    *
    * <p>A confirmation takes one round trip. A Fabric peer or a node of an earlier release must
-   * announce its height and return the block instead, which can take seconds.
+   * announce its height and return the block instead, which can take seconds. An older node
+   * without a ledger cannot be told from one with a ledger, so it counts too.
    *
    * @throws TimeoutException if too few peers confirmed the block in time, or the node has not
    *     pushed the last published block yet

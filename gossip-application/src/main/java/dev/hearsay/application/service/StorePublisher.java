@@ -112,7 +112,7 @@ public final class StorePublisher {
     CompletionStage<Void> appended = turn.thenCompose(_ -> begin(number, block, link, durable));
     CompletionStage<Void> stored =
         appended
-            .thenCompose(_ -> planForce(waits))
+            .thenCompose(_ -> planForce(waits || !follower.scope().isOpen()))
             .thenRun(() -> finish(number, block, link, durable));
     queue.add(() -> {
       turn.complete(null);
@@ -137,15 +137,18 @@ public final class StorePublisher {
     }
   }
 
-  /** Runs one step after another, because each block is checked against its predecessor. */
+  /**
+   * Runs one step at a time, because each block is checked against its predecessor. Each step is an
+   * action of its own, so that a long burst does not occupy the loop.
+   */
   private void runNextStep() {
     Supplier<CompletionStage<?>> step = queue.poll();
-    if (step == null) {
-      isBusy.set(false);
-      runSteps(loop::execute);
-    } else {
-      var _ = step.get().whenComplete((_, _) -> runNextStep());
-    }
+    CompletionStage<?> ended = step == null ? CompletableFuture.completedStage(null) : step.get();
+    var _ =
+        ended.whenComplete((_, _) -> {
+          isBusy.set(false);
+          runSteps(loop::execute);
+        });
   }
 
   private CompletionStage<Void> planForce(boolean isAwaited) {

@@ -49,6 +49,8 @@ class PublishAsyncTest {
     final AtomicInteger forces = new AtomicInteger();
     volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
+    volatile Runnable onForce = () -> {};
+
     void hold() {
       forces.set(0);
       gate = new CompletableFuture<>();
@@ -57,6 +59,7 @@ class PublishAsyncTest {
     @Override
     public void force() {
       forces.incrementAndGet();
+      onForce.run();
       gate.join();
     }
 
@@ -145,6 +148,26 @@ class PublishAsyncTest {
     await().atMost(TIMEOUT).until(() -> log.height() == 301);
   }
 
+  /** Each force lasts until the publisher has queued more blocks, so the queue never empties. */
+  @Test
+  void endlessBurstDoesNotDeepenTheStack() {
+    block(3_000);
+    Thread publisher = Thread.ofPlatform().unstarted(() -> publish(1, 3_000));
+    AtomicInteger deepest = new AtomicInteger();
+    store.onForce =
+        () -> {
+          deepest.accumulateAndGet(Thread.currentThread().getStackTrace().length, Math::max);
+          while (publisher.getState() == Thread.State.RUNNABLE) {
+            Thread.yield();
+          }
+        };
+
+    publisher.start();
+
+    await().atMost(TIMEOUT).until(() -> log.height() == 3_001);
+    assertThat(deepest).hasValueLessThan(200);
+  }
+
   @Test
   void peerCountsOnlyOnceItHasForcedTheBlock() throws Exception {
     startPeer();
@@ -207,6 +230,22 @@ class PublishAsyncTest {
     assertThat(stages)
         .filteredOn(stage -> !stage.toCompletableFuture().isCompletedExceptionally())
         .hasSize((int) store.height() - 1);
+  }
+
+  @Test
+  void closingEndsTheStageOfABlockThatIsAlreadyStored() {
+    store.hold();
+    var _ = log.publishAsync(1, block(1));
+    await().atMost(TIMEOUT).until(() -> store.forces.get() == 1);
+    List<CompletionStage<Void>> again =
+        IntStream.range(0, 100).mapToObj(_ -> log.publishAsync(1, block(1))).toList();
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(log::close);
+    await().atMost(TIMEOUT).until(() -> log.waiting().equals(Optional.of("the log is closed")));
+
+    store.gate.complete(null);
+
+    assertThat(closed).succeedsWithin(TIMEOUT);
+    assertThat(again).allSatisfy(stage -> assertThat(stage).succeedsWithin(TIMEOUT));
   }
 
   @Test

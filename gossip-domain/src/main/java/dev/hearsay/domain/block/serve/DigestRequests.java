@@ -24,8 +24,7 @@ public final class DigestRequests {
   private final StateTransferResponder responder;
   private final Map<Key, RangeReader.Request> held = BoundedCollections.map(MAX_HELD);
 
-  /** A repeated request replaces the earlier one. */
-  private record Key(PkiId peer, BlockId block) {}
+  private record Key(PkiId peer, long nonce, BlockId block) {}
 
   DigestRequests(StateTransferResponder responder) {
     this.responder = responder;
@@ -35,7 +34,7 @@ public final class DigestRequests {
   public void hold(ConnectionInfo from, long nonce, BlockId block) {
     var format = new RangeReader.Format(nonce, /* isPull= */ false, BlockEncoding.NONE);
     held.put(
-        new Key(from.peer().pkiId(), block),
+        new Key(from.peer().pkiId(), nonce, block),
         new RangeReader.Request(from, block.channel(), format, List.of(block.number()), Map.of()));
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
+import java.util.stream.Stream;
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -227,6 +228,27 @@ final class ConfirmedWritesTest {
         .isInstanceOf(ForkedBlockException.class)
         .hasMessageContainingAll("only 1 of 2 peers", "peer0");
     assertThat(network.awaitCopies(writer, 1, Duration.ofSeconds(30)).isConfirmed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void checksOfOneBlockDoNotDisplaceEachOther(Proof proof) {
+    Network network = new Network(1, proof, 2, 0);
+    FollowedMember writer = network.members.getFirst();
+    FollowedMember peer = network.members.getLast();
+    peer.isStoreFailing = proof != Proof.READ_BACK;
+    assertThat(network.publish(writer)).isTrue();
+    network.simulation.run(Duration.ofSeconds(10));
+    var created = Stream.generate(() -> writer.run().channel().checkCopies(1)).limit(3).toList();
+    network.simulation.run(Duration.ofSeconds(1));
+    List<CopyCheck> checks = created.stream().map(it -> it.toCompletableFuture().join()).toList();
+
+    checks.forEach(CopyCheck::poll);
+    network.simulation.run(Duration.ofSeconds(1));
+    peer.isStoreFailing = false;
+
+    network.simulation.run(Duration.ofSeconds(5));
+    assertThat(checks).allMatch(CopyCheck::isConfirmed);
   }
 
   /** The writer still knows the height from the peer's previous run. */
