@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.serve;
 
+import java.util.Collections;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.ChannelId;
@@ -35,7 +36,7 @@ public final class DigestRequests {
     var format = new RangeReader.Format(nonce, /* isPull= */ false, BlockEncoding.NONE);
     held.put(
         new Key(from.peer().pkiId(), nonce, block),
-        new RangeReader.Request(from, block.channel(), format, List.of(block.number()), Map.of()));
+        new RangeReader.Request(from, block.channel(), format, List.of(block.number()), Collections.emptyMap()));
   }
 
   /** Answers the requests for the blocks below a ledger's height. */

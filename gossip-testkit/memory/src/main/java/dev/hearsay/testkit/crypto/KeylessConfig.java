@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
+import java.util.regex.Pattern;
 import static dev.hearsay.domain.config.ConfigElement.groupName;
 import static dev.hearsay.domain.config.ConfigElement.valueName;
 
@@ -43,7 +44,7 @@ public final class KeylessConfig {
   private static final String MSP = "MSP";
 
   /** Separates the ID in an MSP value from the revocation list, if there is one. */
-  private static final String REVOKES = " revokes ";
+  private static final Pattern REVOKES = Pattern.compile(" revokes ");
 
   /**
    * The configuration value that holds an application organization's anchor peers or an orderer
@@ -89,7 +90,7 @@ public final class KeylessConfig {
   /** Replaces a member organization's revocation list with the identities of the given names. */
   public KeylessConfig withRevoked(OrgId org, List<String> names) {
     String path = path(APPLICATION, org);
-    String text = org.mspId() + REVOKES + String.join(" ", names);
+    String text = org.mspId() + REVOKES.pattern() + String.join(" ", names);
     long version = nextVersion(valueName(path, MSP));
     return next(List.of(value(path, MSP, version, names.isEmpty() ? org.mspId() : text)));
   }
@@ -244,7 +245,7 @@ public final class KeylessConfig {
   }
 
   private String[] mspFields(String group) {
-    return textOf(require(valueName(group, MSP))).split(REVOKES, -1);
+    return REVOKES.split(textOf(require(valueName(group, MSP))), -1);
   }
 
   static String textOf(ConfigElement element) {
