@@ -181,7 +181,9 @@ public final class StorePublisher {
     if (isBelow(number, store.height())) {
       return CompletableFuture.completedStage(null);
     }
-    requireAcceptable(number, block, link);
+    if (follower.scope().isOpen()) { // Otherwise, the request fails with the true reason.
+      requireAcceptable(number, block, link);
+    }
     // The follower is done with a duplicate at once, and with a new block once it is durable.
     CompletableFuture<Void> done = new CompletableFuture<>();
     return follower.request(() -> {
