@@ -80,8 +80,8 @@ public interface ChannelLog extends AutoCloseable {
    * then the same too.
    *
    * <p>A confirmation takes one round trip. A Fabric peer or a node of an earlier release must
-   * announce its height and return the block instead, which can take seconds. An older node
-   * without a ledger cannot be told from one with a ledger, so it counts too.
+   * announce its height and return the block instead, which can take seconds. An older node without
+   * a ledger cannot be told from one with a ledger, so it counts too.
    *
    * @throws TimeoutException if too few peers confirmed the block in time, or the node has not
    *     pushed the last published block yet

@@ -55,6 +55,9 @@ public final class StorePublisher {
   /** Completes once the appended blocks have been forced, or the attempt has failed. */
   private @Nullable CompletableFuture<Void> nextForce;
 
+  /** Whether to force as soon as all queued blocks have been appended. */
+  private boolean isHurried;
+
   StorePublisher(
       ChannelId channel,
       StoreTarget store,
@@ -126,7 +129,10 @@ public final class StorePublisher {
   /** Forces the blocks that have been published so far, because someone now waits for them. */
   void hurry() {
     if (hasUnawaitedBlocks.getAndSet(false)) {
-      queue.add(this::force);
+      queue.add(() -> {
+        isHurried = true;
+        return CompletableFuture.completedStage(null);
+      });
       runSteps(loop::execute);
     }
   }
@@ -146,6 +152,9 @@ public final class StorePublisher {
     CompletionStage<?> ended = step == null ? CompletableFuture.completedStage(null) : step.get();
     var _ =
         ended.whenComplete((_, _) -> {
+          if (isHurried && queue.isEmpty()) {
+            var _ = force();
+          }
           isBusy.set(false);
           runSteps(loop::execute);
         });
@@ -153,16 +162,25 @@ public final class StorePublisher {
 
   private CompletionStage<Void> planForce(boolean isAwaited) {
     if (nextForce == null) {
-      nextForce = new CompletableFuture<>();
+      CompletableFuture<Void> planned = new CompletableFuture<>();
+      nextForce = planned;
       if (!isAwaited) {
-        loop.after(follower.untilForceIsDue(), this::force);
+        loop.after(follower.untilForceIsDue(), () -> forceUnlessDone(planned));
       }
     }
     return isAwaited ? force() : nextForce;
   }
 
+  /** An outdated timer must not cut the next group short. */
+  private void forceUnlessDone(CompletableFuture<Void> planned) {
+    if (planned.equals(nextForce)) {
+      var _ = force();
+    }
+  }
+
   /** Ends the wait of the appended blocks, also if the follower has stopped. Runs on the loop. */
   CompletionStage<Void> force() {
+    isHurried = false;
     CompletableFuture<Void> forced = nextForce;
     if (forced == null) {
       return CompletableFuture.completedStage(null);

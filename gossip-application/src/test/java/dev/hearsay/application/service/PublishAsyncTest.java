@@ -150,7 +150,7 @@ class PublishAsyncTest {
 
   /** Each force lasts until the publisher has queued more blocks, so the queue never empties. */
   @Test
-  void endlessBurstDoesNotDeepenTheStack() {
+  void endlessBurstKeepsSharingForcesAndDoesNotDeepenTheStack() {
     block(3_000);
     Thread publisher = Thread.ofPlatform().unstarted(() -> publish(1, 3_000));
     AtomicInteger deepest = new AtomicInteger();
@@ -166,6 +166,7 @@ class PublishAsyncTest {
 
     await().atMost(TIMEOUT).until(() -> log.height() == 3_001);
     assertThat(deepest).hasValueLessThan(200);
+    assertThat(store.forces).hasValueLessThan(1_000);
   }
 
   @Test

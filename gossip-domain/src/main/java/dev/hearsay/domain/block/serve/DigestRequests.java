@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.serve;
 
-import java.util.Collections;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.ChannelId;
@@ -10,8 +9,10 @@ import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.time.Now;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -36,7 +37,8 @@ public final class DigestRequests {
     var format = new RangeReader.Format(nonce, /* isPull= */ false, BlockEncoding.NONE);
     held.put(
         new Key(from.peer().pkiId(), nonce, block),
-        new RangeReader.Request(from, block.channel(), format, List.of(block.number()), Collections.emptyMap()));
+        new RangeReader.Request(
+            from, block.channel(), format, List.of(block.number()), Collections.emptyMap()));
   }
 
   /** Answers the requests for the blocks below a ledger's height. */
@@ -44,7 +46,7 @@ public final class DigestRequests {
     for (Key key : List.copyOf(held.keySet())) {
       if (key.block().channel().equals(channel)
           && BlockNumbers.isBelow(key.block().number(), height)) {
-        RangeReader.Request request = held.remove(key);
+        RangeReader.Request request = Objects.requireNonNull(held.remove(key));
         responder.answer(request.from(), channel, now, () -> Optional.of(request));
       }
     }

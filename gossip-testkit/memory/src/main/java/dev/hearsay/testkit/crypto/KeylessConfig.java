@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
-import java.util.regex.Pattern;
 import static dev.hearsay.domain.config.ConfigElement.groupName;
 import static dev.hearsay.domain.config.ConfigElement.valueName;
 
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

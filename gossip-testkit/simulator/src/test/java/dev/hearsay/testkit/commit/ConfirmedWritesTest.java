@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
-import java.util.stream.Stream;
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +52,7 @@ final class ConfirmedWritesTest {
   private static final Duration HOP = Duration.ofNanos(100_000);
 
   /** How the nodes show which block they have. */
-  private enum Proof {
+  enum Proof {
     HASH,
     /** The crypto adapter has no hashes. */
     DIGEST_OF_BYTES,

@@ -153,6 +153,7 @@ public final class FollowedInvariants implements SimulationListener {
     return member.store.height() == chain.completeHeight() && next >= chain.completeHeight();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
   private void report(String rule, String detail, Object... values) {
     String name = member.node.name();
     reporter.report(rule, name + " " + detail.formatted(values), name);

@@ -58,7 +58,8 @@ public record ChannelDiagnosis(
   }
 
   private Optional<Stall> stop() {
-    if (channel.cause() instanceof Throwable failure) {
+    Throwable failure = channel.cause();
+    if (failure != null) {
       return stall(
           channel.hasRejectedBlock() ? Cause.BLOCK_REJECTED : Cause.CANNOT_STORE,
           "the channel has stopped: " + failure.getMessage());
