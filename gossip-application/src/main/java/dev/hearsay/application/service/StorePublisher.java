@@ -173,7 +173,7 @@ public final class StorePublisher {
 
   /** An outdated timer must not cut the next group short. */
   private void forceUnlessDone(CompletableFuture<Void> planned) {
-    if (planned.equals(nextForce)) {
+    if (!planned.isDone()) {
       var _ = force();
     }
   }

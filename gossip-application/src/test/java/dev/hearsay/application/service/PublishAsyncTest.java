@@ -158,7 +158,7 @@ class PublishAsyncTest {
         () -> {
           deepest.accumulateAndGet(Thread.currentThread().getStackTrace().length, Math::max);
           while (publisher.getState() == Thread.State.RUNNABLE) {
-            Thread.yield();
+            Thread.onSpinWait();
           }
         };
 
