@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.judge;
 
+import java.util.List;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
@@ -49,10 +50,10 @@ public final class BlockJudge {
   /** Has the blocks that have arrived so far verified again, because the configuration changes. */
   public void requireReverification() {
     // This includes a channel that the update has made the node leave.
-    for (ChannelView view : node.view().channels()) {
-      if (view.channel().equals(node.channel())) {
-        staleBelow = higher(staleBelow, view.provenHeight());
-      }
+    List<ChannelView> views = node.view().channels();
+    int index = ChannelView.indexIn(views, node.channel());
+    if (index >= 0) {
+      staleBelow = higher(staleBelow, views.get(index).provenHeight());
     }
   }
 }

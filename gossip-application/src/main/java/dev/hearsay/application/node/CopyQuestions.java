@@ -83,9 +83,10 @@ final class CopyQuestions {
     Key key = new Key(answer.from().peer().pkiId(), message.channel(), message.nonce());
     List<Waiting> answered = waiting.stream().filter(each -> each.answer().equals(key)).toList();
     for (Waiting question : answered) {
+      waiting.remove(question);
       outputs.reply(question.ticket(), read(message.content(), key.peer(), question.number()));
     }
-    return waiting.removeAll(answered);
+    return !answered.isEmpty();
   }
 
   private Reply read(Content answer, PkiId peer, long number) {

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.service;
 
+import java.util.concurrent.Executor;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
@@ -45,7 +46,7 @@ public final class CommandSender {
   private final AtomicLong lastId = new AtomicLong();
   private final Map<Long, Pending> waiting = new ConcurrentHashMap<>();
 
-  private record Pending(CompletableFuture<Reply> stage, Runnable onEnd) {}
+  private record Pending(CompletableFuture<Reply> stage, Runnable onEnd, Executor completer) {}
 
   CommandSender(Consumer<Input.Commanded> inputs, BooleanSupplier ended) {
     this.inputs = inputs;
@@ -70,13 +71,17 @@ public final class CommandSender {
    * @param onEnd an action that must not block, because it runs on the node's thread
    */
   CompletionStage<Reply> request(Command command, Runnable onEnd) {
+    return request(command, onEnd, dependents);
+  }
+
+  private CompletionStage<Reply> request(Command command, Runnable onEnd, Executor completer) {
     if (hasEnded()) {
       onEnd.run();
       return CompletableFuture.failedStage(stopped());
     }
     long ticket = nextId();
     CompletableFuture<Reply> stage = new CompletableFuture<>();
-    waiting.put(ticket, new Pending(stage, onEnd));
+    waiting.put(ticket, new Pending(stage, onEnd, completer));
     inputs.accept(new Input.Commanded(ticket, command));
     // The node may have stopped in the meantime without replying to this command.
     if (hasEnded()) {
@@ -95,11 +100,15 @@ public final class CommandSender {
     return request(command).thenAccept(reply -> {});
   }
 
-  /** Executes a command that may answer a second ticket before it completes. */
+  /**
+   * Executes a command that may answer a second ticket before it completes. Both stages complete on
+   * the node's thread, so their dependent stages must neither block nor call the node.
+   */
   CompletionStage<Void> execute(LongFunction<Command> command, CompletableFuture<Reply> interim) {
     long ticket = nextId();
-    waiting.put(ticket, new Pending(interim, () -> {}));
-    return execute(command.apply(ticket)).whenComplete((done, failure) -> waiting.remove(ticket));
+    waiting.put(ticket, new Pending(interim, () -> {}, Runnable::run));
+    return request(command.apply(ticket), () -> waiting.remove(ticket), Runnable::run)
+        .thenAccept(_ -> {});
   }
 
   /** Sends a command without waiting for the reply. */
@@ -109,15 +118,12 @@ public final class CommandSender {
     }
   }
 
-  /**
-   * Completes a command's stage asynchronously, so that dependent stages do not run on the node's
-   * thread.
-   */
+  /** Completes a command's stage. Called on the node's thread. */
   void replied(long ticket, Reply reply) {
     Pending pending = waiting.remove(ticket);
     if (pending != null) {
       pending.onEnd().run();
-      var _ = pending.stage().completeAsync(() -> orThrow(reply), dependents);
+      var _ = pending.stage().completeAsync(() -> orThrow(reply), pending.completer());
     }
   }
 

@@ -30,6 +30,7 @@ public interface CommitService extends GossipService {
 
   /**
    * Gossips a ledger's block, and may complete {@code accepted} before it waits for the network.
+   * With {@code accepted}, the dependent stages run on the node's thread, and must not block.
    */
   @InternalApi
   CompletionStage<Void> gossipBlock(

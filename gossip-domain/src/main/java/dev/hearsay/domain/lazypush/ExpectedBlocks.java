@@ -253,6 +253,10 @@ final class ExpectedBlocks {
     return block.proven ? other : Optional.empty();
   }
 
+  boolean isEmpty() {
+    return byNumber.isEmpty();
+  }
+
   /** Returns the time until {@link #ask} may have work to do, or empty if no block is expected. */
   Optional<Duration> untilDue(Now now) {
     return byNumber.values().stream()

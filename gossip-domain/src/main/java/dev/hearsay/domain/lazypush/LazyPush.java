@@ -254,6 +254,9 @@ public final class LazyPush {
   }
 
   private void ask(Now now) {
+    if (expected.isEmpty()) {
+      return;
+    }
     List<Reachable> tree = peers.inTree();
     expected
         .ask(isSuitable -> randomPeer(isSuitable, tree), now)

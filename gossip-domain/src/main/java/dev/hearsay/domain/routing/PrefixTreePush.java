@@ -147,6 +147,9 @@ public final class PrefixTreePush implements DisseminationStrategy {
    * ring of PKI-IDs.
    */
   private List<NetworkMember> served(List<NetworkMember> inTree, List<NetworkMember> others) {
+    if (others.isEmpty()) {
+      return List.of();
+    }
     Comparator<NetworkMember> afterSelf =
         Comparator.<NetworkMember, Boolean>comparing(
                 member -> member.pkiId().compareTo(node.self()) < 0)
