@@ -12,6 +12,9 @@ interface ReplicatedLog {
   int SMALL_BYTES = 100;
   int LARGE_BYTES = 1 << 20;
 
+  /** On two cores, the JIT compiler needs about this long for each workload. */
+  Duration WARM_UP = Duration.ofSeconds(30);
+
   /** Appends a burst of entries, and returns once all of them are confirmed. */
   void append(int entries, int entryBytes) throws Exception;
 
@@ -23,9 +26,8 @@ interface ReplicatedLog {
 
   /** Prints the milliseconds per entry, the small entries per second, and the MB per second. */
   default void report() throws Exception {
-    medianSeconds(Duration.ofSeconds(20), 200, SMALL_BYTES);
-    double single = warmMedianSeconds(1, SMALL_BYTES);
     double smallBurst = warmMedianSeconds(500, SMALL_BYTES);
+    double single = warmMedianSeconds(1, SMALL_BYTES);
     double largeBurst = warmMedianSeconds(16, LARGE_BYTES);
     IO.println(
         String.format(
@@ -37,7 +39,7 @@ interface ReplicatedLog {
   }
 
   private double warmMedianSeconds(int entries, int entryBytes) throws Exception {
-    medianSeconds(Duration.ofSeconds(4), entries, entryBytes);
+    medianSeconds(WARM_UP, entries, entryBytes);
     return medianSeconds(Duration.ofSeconds(6), entries, entryBytes);
   }
 
