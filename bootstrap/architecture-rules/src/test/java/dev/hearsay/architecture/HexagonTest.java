@@ -158,6 +158,8 @@ final class HexagonTest {
           .that(in("bootstrap.gossip.."))
           // Exception: two checks read the bindings, but take no instance from them.
           .and(not(named("bootstrap.gossip.(WiringCheck|ReplacedAdapters)")))
+          // Exception: this class creates the injector for an application that has none.
+          .and(not(named("bootstrap.gossip.Injectors")))
           .should()
           .dependOnClassesThat(belongToAnyOf(Injector.class))
           .because("a class should state its dependencies, so that Guice can check them");

@@ -7,12 +7,9 @@ import com.google.inject.CreationException;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
-import com.google.inject.Provider;
-import com.google.inject.ProvisionException;
 import com.google.inject.Stage;
-import com.google.inject.spi.Message;
+import dev.hearsay.bootstrap.gossip.Injectors;
 import dev.hearsay.peer.startup.NodeStartup;
-import java.util.Collection;
 
 /**
  * Creates a node and its adapters from Guice modules. Implicit bindings are disabled, and so are
@@ -33,31 +30,8 @@ public final class Assembly {
     // In its DEVELOPMENT stage, Guice creates singletons on demand and stops at the first one that
     // fails.
     Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, Assembly::strict);
-    var _ = provide(injector.getProvider(NodeStartup.class));
+    var _ = Injectors.provide(injector.getProvider(NodeStartup.class));
     return injector;
-  }
-
-  /**
-   * Creates an object. On failure, throws the adapter's own exception instead of Guice's wrapper.
-   */
-  static <T> T provide(Provider<T> object) {
-    try {
-      return object.get();
-    } catch (ProvisionException e) {
-      throw firstCause(e, e.getErrorMessages());
-    }
-  }
-
-  private static RuntimeException firstCause(RuntimeException ofGuice, Collection<Message> errors) {
-    for (Message message : errors) {
-      if (message.getCause() instanceof RuntimeException cause) {
-        return cause;
-      }
-      if (message.getCause() instanceof Error cause) {
-        throw cause;
-      }
-    }
-    return ofGuice;
   }
 
   private static void strict(Binder binder) {

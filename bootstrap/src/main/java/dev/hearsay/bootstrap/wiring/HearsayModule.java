@@ -17,6 +17,7 @@ import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.bootstrap.gossip.CryptoPortsModule;
+import dev.hearsay.bootstrap.gossip.Injectors;
 import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.bootstrap.gossip.TransportPortsModule;
@@ -121,7 +122,7 @@ public final class HearsayModule extends AbstractModule {
           return RunningNode.launch(plan.settings(), self, ports, runtime, maker, loop);
         },
         commit,
-        node -> Assembly.provide(orderers.orElseThrow(HearsayModule::noOrdererClient)),
+        node -> Injectors.provide(orderers.orElseThrow(HearsayModule::noOrdererClient)),
         (node, closer) -> {
           List<CommitListener> all = new ArrayList<>(listeners);
           privateData.ifPresent(

@@ -8,6 +8,7 @@ import com.google.inject.Singleton;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.bootstrap.gossip.Injectors;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.TransientStore;
 import java.util.function.Supplier;
@@ -49,6 +50,6 @@ public final class PrivateDataModule extends AbstractModule {
   Handlers handlers(
       MessageCryptoService crypto, Provider<TransientStore> stores, PrivateDataFormat format) {
     return node ->
-        PrivateDataHandler.start(node, crypto, Assembly.provide(stores), format, maxBlockRetention);
+        PrivateDataHandler.start(node, crypto, Injectors.provide(stores), format, maxBlockRetention);
   }
 }

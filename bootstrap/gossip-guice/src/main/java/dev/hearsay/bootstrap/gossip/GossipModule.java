@@ -8,6 +8,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Module;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
@@ -34,14 +35,17 @@ import org.jspecify.annotations.Nullable;
  * gossip.New}. {@link ServiceModule} describes when the node starts, and what it closes.
  *
  * <pre>{@code
- * Module module = new GossipModule("Org1MSP", directory, "localhost:7051").bootstrap("localhost:7052");
- * try (GossipService node = Guice.createInjector(module).getInstance(GossipService.class)) {
+ * var module = new GossipModule("Org1MSP", directory, "localhost:7051").bootstrap("localhost:7052");
+ * try (GossipService node = module.start()) {
  *   Await.result(node.joinChan(channel), Duration.ofMinutes(1));
  * }
  * }</pre>
  *
- * <p>To replace an adapter, bind {@link TransportAdapter} or {@link CryptoAdapter} with {@code
- * Modules.override}. The replaced adapter is never created. The new adapter can inject {@link
+ * <p>An application that has its own injector installs the module instead, and injects {@link
+ * GossipService}.
+ *
+ * <p>To replace an adapter, bind {@link TransportAdapter} or {@link CryptoAdapter} in an override,
+ * and pass it to {@link #start} or {@code Modules.override}. The replaced adapter is never created. The new adapter can inject {@link
  * ConfiguredNode} for the node's files and listen address. To add behavior to whichever adapter is
  * bound, call {@link #wrap}. A binding of a single port can also inject {@link GrpcComm}, {@link
  * BcCrypto} or {@link PrometheusGossipMetrics}, but the node does not start if that would bring
@@ -163,6 +167,17 @@ public final class GossipModule extends AbstractModule {
    */
   public static Module transport(TransportProvider provider) {
     return new TransportProviderModule(provider);
+  }
+
+  /**
+   * Starts a new node in an injector of its own. The caller must close the node.
+   *
+   * @param overrides modules whose bindings replace this module's, such as {@link #transport}
+   * @throws RuntimeException the cause of a failed start, without Guice's wrapper. Guice's own
+   *     exceptions remain for errors in the overrides, such as a duplicate binding
+   */
+  public GossipService start(Module... overrides) {
+    return Injectors.start(this, overrides);
   }
 
   @Override

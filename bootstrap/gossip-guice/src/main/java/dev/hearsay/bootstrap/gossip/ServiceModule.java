@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Module;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
@@ -40,13 +41,13 @@ import org.jspecify.annotations.Nullable;
  *   binder.bind(TransportAdapter.class).toInstance(transport);
  *   binder.bind(CryptoAdapter.class).toInstance(crypto);
  * };
- * Injector injector = Guice.createInjector(new ServiceModule("peer0:7051"), adapters);
- * try (GossipService node = injector.getInstance(GossipService.class)) {
+ * try (GossipService node = new ServiceModule("peer0:7051").start(adapters)) {
  *   Await.result(node.joinChan(channel), Duration.ofMinutes(1));
  * }
  * }</pre>
  *
- * <p>Each injector has one node, which starts when it is first injected. To add behavior to an
+ * <p>An application that has its own injector installs both modules instead. Each injector has one
+ * node, which starts when {@link GossipService} is first injected. To add behavior to an
  * adapter, call {@link #wrap}. To replace a single port, bind the port with {@code
  * Modules.override}. An override of {@link GossipMetrics} replaces all listeners. An adapter that
  * calls the node must inject a {@code Provider<GossipService>}. At startup, the node logs the class
@@ -174,6 +175,17 @@ public final class ServiceModule extends AbstractModule {
   public ServiceModule listen(String address) {
     listen = ListenAddress.require("listen address", address);
     return this;
+  }
+
+  /**
+   * Starts a new node in an injector of its own. The caller must close the node.
+   *
+   * @param adapters modules that bind the adapters, and may replace this module's bindings
+   * @throws RuntimeException the cause of a failed start, without Guice's wrapper. Guice's own
+   *     exceptions remain for errors in the given modules, such as a duplicate binding
+   */
+  public GossipService start(Module... adapters) {
+    return Injectors.start(this, adapters);
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import com.google.inject.AbstractModule;
 import com.google.inject.Binder;
+import com.google.inject.CreationException;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Key;
@@ -26,8 +27,11 @@ import com.google.inject.util.Modules;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
@@ -47,6 +51,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +71,55 @@ class GossipModuleTest extends Nodes {
     GossipService other = start(moduleOfOrg2());
 
     assertBlockTravels(first, other, network.channel(CHANNEL, endpointOf(first)));
+  }
+
+  // ---- Starting without an injector
+
+  @Test
+  void eachStartCreatesAnotherNode() {
+    GossipModule module = module(0);
+    GossipService closed = module.start();
+    GossipService first = closer.register(module.start());
+    closed.close();
+
+    awaitPeer(closer.register(module(1).bootstrap(endpointOf(first)).start()));
+  }
+
+  @Test
+  void startAppliesTheOverrides() {
+    CompletableFuture<GossipEvent> event = new CompletableFuture<>();
+    GossipMetrics listener = event::complete;
+
+    closer
+        .register(module(0).start(binder -> binder.bind(GossipMetrics.class).toInstance(listener)))
+        .joinChan(network.channel(CHANNEL));
+
+    assertThat(event).succeedsWithin(TIMEOUT);
+  }
+
+  /** On the application's server, the node starts while the injector is being created. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void failedStartThrowsTheCauseItself(boolean sharesServer, @TempDir Path empty) {
+    GossipModule module = module(0, "127.0.0.1:1");
+    if (sharesServer) {
+      module.server(ServerBuilder.forPort(1));
+    }
+    Module noKeys =
+        binder -> binder.bind(CryptoSettings.class).toInstance(CryptoSettings.of(empty, ORG));
+
+    assertThatThrownBy(() -> module.start(noKeys))
+        .isInstanceOf(CryptoConfigurationException.class)
+        .hasMessageStartingWith(empty.toString())
+        .message()
+        .hasLineCount(1);
+  }
+
+  @Test
+  void guiceExplainsAnErrorInAnOverride() {
+    assertThatThrownBy(() -> module(0).start(binder -> binder.bind(Compressor.class)))
+        .isInstanceOf(CreationException.class)
+        .hasMessageContaining("No implementation for Compressor");
   }
 
   // ---- Injectors
