@@ -8,17 +8,11 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.InMemoryChannelStore;
-import dev.hearsay.application.service.IncomingMessage;
-import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.message.Content.PrivateDataMessage;
-import dev.hearsay.domain.message.Content.PrivatePayload;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.ledger.DiskStore;
 import dev.hearsay.wire.TransactionPayloads;
 import java.nio.file.Files;
@@ -58,17 +52,10 @@ public class TwoOrganizations {
       log.publish(1, orderer.next("hello").serialized());
       log.awaitCopies(2, TIMEOUT);
 
-      a.acceptPassThrough(
-              MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class))
-          .consume(message -> {
-            print("a", ((PrivateDataMessage) message.content()).payload().rwset());
-            message.acknowledge(null);
-          });
-      var payload = new PrivatePayload("notes", "app", "tx1", Bytes.utf8("thanks"), 0, Bytes.EMPTY);
-      var recipient = a.selfMembershipInfo().pkiId();
-      var toA = SendCriteria.of(TIMEOUT, 1, 1).matching(peer -> peer.pkiId().equals(recipient));
-      Await.result(
-          c.sendByCriteria(GossipMessage.of(new PrivateDataMessage(payload)), toA), TIMEOUT);
+      a.topic(CHANNEL, "notes", (from, event) -> print("a", event), (from, question) -> question);
+      var notes = c.topic(CHANNEL, "notes", (from, event) -> {}, (from, question) -> question);
+      notes.awaitMembers(1, TIMEOUT);
+      Await.result(notes.broadcast(Bytes.utf8("thanks")), TIMEOUT);
     }
   }
 

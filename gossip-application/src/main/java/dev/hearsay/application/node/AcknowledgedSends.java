@@ -50,7 +50,7 @@ final class AcknowledgedSends {
     }
     List<PeerAddress> targets =
         randomness.choose(candidates, command.maxPeers(), candidate -> true);
-    long token = ++lastToken;
+    long token = newToken();
     if (targets.isEmpty()) {
       outputs.accept(new Output.Replied(ticket, new Reply.Acked(AckReport.NOBODY)));
       return;
@@ -59,6 +59,11 @@ final class AcknowledgedSends {
     for (PeerAddress target : targets) {
       sender.sendAcked(target, token, now);
     }
+  }
+
+  /** Returns a token that no other acknowledged send of this node has. */
+  long newToken() {
+    return ++lastToken;
   }
 
   /** Counts an acknowledgment or an error. Does nothing if the result has already been reported. */

@@ -19,6 +19,8 @@ final class CommandHandler {
   private final Publish publish;
   private final Send send;
   private final Subscribe subscribe;
+  private final TopicSender topicSender;
+  private final TopicReceiver topicReceiver;
   private final Revalidate revalidate;
   private final Stop stop;
   private final LimitMemory limitMemory;
@@ -35,6 +37,8 @@ final class CommandHandler {
       Publish publish,
       Send send,
       Subscribe subscribe,
+      TopicSender topicSender,
+      TopicReceiver topicReceiver,
       Revalidate revalidate,
       Stop stop,
       LimitMemory limitMemory,
@@ -49,6 +53,8 @@ final class CommandHandler {
     this.publish = publish;
     this.send = send;
     this.subscribe = subscribe;
+    this.topicSender = topicSender;
+    this.topicReceiver = topicReceiver;
     this.revalidate = revalidate;
     this.stop = stop;
     this.limitMemory = limitMemory;
@@ -96,6 +102,10 @@ final class CommandHandler {
       case Command.Gossip message -> publish.gossip(ticket, message, now);
       case Command.Send message -> send.toPeers(ticket, message, now);
       case Command.SendByCriteria message -> send.byCriteria(ticket, message, now);
+      case Command.SendToTopic message -> {
+        stop.sentData(now);
+        topicSender.send(ticket, message, now);
+      }
       case Command.UpdateLedgerHeight update -> {
         if (update.wantsSkipped()) {
           channels.fetchSkipped(update.channel());
@@ -129,8 +139,15 @@ final class CommandHandler {
       case Command.SubscribePassThrough(long id, var interest) -> subscribe.toPeers(id, interest);
       case Command.SubscribeUnclaimed(long id, var interest) -> subscribe.toUnclaimed(id, interest);
       case Command.Decline(var message) -> subscribe.declined(message, now);
-
-      case Command.Unsubscribe(long id) -> subscribe.end(id, now);
+      case Command.OpenTopic topic -> topicReceiver.open(topic);
+      case Command.Handled result -> {
+        stop.sentData(now);
+        topicReceiver.handled(result, now);
+      }
+      case Command.Unsubscribe(long id) -> {
+        subscribe.end(id, now);
+        topicReceiver.close(id, now);
+      }
       case Command.Suspect(var cleared) -> revalidate.allExcept(cleared, now);
       case Command.Stop(var timeout) -> stop.begin(timeout, now);
       case Command.LimitMemory limits -> limitMemory.to(limits, now);

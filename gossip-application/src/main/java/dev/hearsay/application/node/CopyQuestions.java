@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.channel.ChannelMac;
@@ -57,7 +58,7 @@ final class CopyQuestions {
     PkiId peer = question.peer().member().pkiId();
     long number = question.number();
     channels.hasten(channel, peer, now);
-    boolean sendsDigests = channels.sendsDigests(peer);
+    boolean sendsDigests = channels.signals(peer, HeartbeatFlags.SENDS_DIGESTS);
     if (!sendsDigests
         && !BlockNumbers.isBelow(number, question.peer().properties().ledgerHeight())) {
       outputs.reply(ticket, NOT_STORED);

@@ -113,6 +113,7 @@ public final class GossipNode implements DrivenNode {
       components.verifications.deliverReady(now);
       components.blockVerifications.deliverReady(now);
       components.leave.advance(now);
+      components.topicSender.advance(now);
     }
     components.publish.advance();
     stop.advance(now);
@@ -177,6 +178,7 @@ public final class GossipNode implements DrivenNode {
       case Input.SubscriberDue(long subscription) ->
           components.subscribers.due(subscription, components.channels::awaitedBlock);
       case Input.PushDue(var buffer) -> components.push.due(buffer, now);
+      case Input.TopicsDue _ -> components.topicSender.tick(now);
       case Input.StopDue _ -> stop.stopNow(now);
     }
   }

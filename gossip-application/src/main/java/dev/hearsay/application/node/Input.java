@@ -181,6 +181,9 @@ public sealed interface Input {
   /** A batch of messages to push has reached its maximum delay. */
   record PushDue(PushGossip.Buffer buffer) implements TimerDue {}
 
+  /** It is time to check the messages that topics are sending. */
+  record TopicsDue() implements TimerDue {}
+
   /** The time for a stopping node's messages to leave has expired. */
   record StopDue() implements TimerDue {}
 
@@ -472,6 +475,35 @@ public sealed interface Input {
 
       /** A subscriber reports at the latest when it has read this many bytes. */
       public static final long MAX_UNREPORTED_BYTES = 64 << 10;
+    }
+
+    /** Subscribes to a topic's events and questions. */
+    record OpenTopic(long subscription, TopicMessage.Name name) implements Immediate {}
+
+    /** Reports that a topic's handler has finished with its oldest message. */
+    record Handled(long subscription, Bytes answer, boolean hasFailed) implements Immediate {
+      @Override
+      public int dataBytes() {
+        return answer.length();
+      }
+    }
+
+    /**
+     * Sends a message to a topic's members, and replies with a {@link TopicReport}.
+     *
+     * @param only the one recipient, or {@link PkiId#NONE} for all members
+     * @param timeout the time for the answers, which does not apply to an event
+     */
+    record SendToTopic(TopicMessage message, PkiId only, Duration timeout) implements InChannel {
+      @Override
+      public ChannelId channel() {
+        return message.topic().channel();
+      }
+
+      @Override
+      public int dataBytes() {
+        return message.data().length();
+      }
     }
 
     /** Cancels a subscription. */

@@ -34,6 +34,21 @@ final class MessageRouter implements ConnectionListener {
 
   @Override
   public void received(ReceivedMessage message, Now now) {
+    TopicMessage.read(message)
+        .ifPresentOrElse(inTopic -> routeInTopic(inTopic, now), () -> route(message, now));
+  }
+
+  private void routeInTopic(TopicMessage.Received received, Now now) {
+    if (received.message().data().length() > TopicMessage.MAX_BYTES) {
+      components.topicReceiver.reject(received, Rejection.OVERSIZED_MESSAGE, "it is too large", now);
+    } else if (received.message().kind() == TopicMessage.Kind.ANSWER) {
+      components.topicSender.answered(received, now);
+    } else {
+      components.topicReceiver.receive(received, now);
+    }
+  }
+
+  private void route(ReceivedMessage message, Now now) {
     // As in Fabric, pass-through subscribers receive messages before the tag is checked.
     List<Interest> subscribers =
         isExtendedRange(message) ? List.of() : components.passThrough.offer(message);
@@ -162,5 +177,6 @@ final class MessageRouter implements ConnectionListener {
   @Override
   public void acknowledged(long token, PkiId peer, String error, Now now) {
     components.acknowledgedSends.acknowledged(token, error);
+    components.topicSender.acknowledged(token, error, now);
   }
 }

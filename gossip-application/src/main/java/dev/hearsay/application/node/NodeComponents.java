@@ -74,6 +74,8 @@ final class NodeComponents {
   final Subscribers subscribers;
   final PassThroughSubscribers passThrough;
   final AcknowledgedSends acknowledgedSends;
+  final TopicSender topicSender;
+  final TopicReceiver topicReceiver;
   final BlockFetches blockFetches;
   final CopyQuestions copyQuestions;
   final WatchedLeaders leaders;
@@ -171,6 +173,12 @@ final class NodeComponents {
     revalidate =
         new Revalidate(
             identities, revalidations, verifications, blockVerifications, connections, rejections);
+    topicSender =
+        new TopicSender(
+            connections, channels, discovery, identities, acknowledgedSends::newToken, timers, outputs);
+    Load unhandled = settings.service().unreadMessages();
+    topicReceiver =
+        new TopicReceiver(ownOrg, unhandled, connections, channels, discovery, rejections, outputs);
     subscribe = new Subscribe(subscribers, passThrough, negativeAnswers, channels, order);
     leave = new LeaveChannel(order, push, channels, leaders, discovery, trust, revalidate, outputs);
     join =
@@ -193,6 +201,8 @@ final class NodeComponents {
             publish,
             new Send(connections, channels, acknowledgedSends, stop, outputs),
             subscribe,
+            topicSender,
+            topicReceiver,
             revalidate,
             stop,
             new LimitMemory(blockFetches, connections, channels, subscribers),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.id.ChannelId;
@@ -38,6 +39,9 @@ public sealed interface Output {
    * nothing is being read from it.
    */
   record Lagging(long subscription) implements Output {}
+
+  /** An event or a question from a member of a topic. Each one needs a {@code Handled} command. */
+  record ToTopic(long subscription, ValidatedIdentity from, TopicMessage message) implements Output {}
 
   /** An unverified message for a pass-through subscriber. */
   record PassedThrough(long subscription, ReceivedMessage message) implements Output {}

@@ -22,6 +22,9 @@ public sealed interface Reply {
   /** The acknowledgments that were received. */
   record Acked(AckReport report) implements Reply {}
 
+  /** The members of a topic that have handled a message. */
+  record Reported(TopicReport report) implements Reply {}
+
   /** Nothing was sent, because fewer peers qualify than acknowledgments are needed. */
   record TooFewPeers(int found) implements Reply {}
 

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class Send {
 
-  private static final String NOT_CLEARED = "not verified under the channel's new configuration";
+  static final String NOT_CLEARED = "not verified under the channel's new configuration";
   private final Connections connections;
   private final ChannelState channels;
   private final AcknowledgedSends acknowledgedSends;

@@ -132,6 +132,7 @@ public final class CommandSender {
     return switch (reply) {
       case Reply.Done done -> done;
       case Reply.Acked acked -> acked;
+      case Reply.Reported reported -> reported;
       case Reply.TooFewPeers tooFew -> tooFew;
       case Reply.Queued queued -> queued;
       case Reply.Fetched fetched -> fetched;

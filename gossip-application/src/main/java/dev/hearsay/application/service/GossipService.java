@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
@@ -57,6 +60,25 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   /** Follows a channel like the other overload, with a choice about blocks that no peer has. */
   ChannelLog follow(
       ChannelConfig config, ChannelStore store, BlockConsumer consumer, GapPolicy gaps);
+
+  /**
+   * Opens a topic, in which nodes exchange events and questions. The handlers get the sender's
+   * identity and the message. They run one at a time, and one that is slow or throws affects only
+   * its topic.
+   *
+   * @param channel the channel whose {@linkplain #peersOfChannel readers} may be members, or {@link
+   *     ChannelId#NONE} for the nodes of this node's organization. Only a channel's topic follows
+   *     that channel's revocations
+   * @param name 1 to 249 ASCII letters, digits, periods, hyphens or underscores
+   * @param onQuestion returns the answer
+   * @throws UnknownChannelException if the node has not joined the channel
+   * @throws IllegalStateException if the topic is already open, or the node has stopped
+   */
+  Topic topic(
+      ChannelId channel,
+      String name,
+      BiConsumer<ValidatedIdentity, Bytes> onEvent,
+      BiFunction<ValidatedIdentity, Bytes, Bytes> onQuestion);
 
   /**
    * Limits the total size of the blocks that the node keeps for other peers, across all channels.

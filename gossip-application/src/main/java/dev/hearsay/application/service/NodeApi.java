@@ -2,6 +2,11 @@
 
 package dev.hearsay.application.service;
 
+import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.Set;
+import dev.hearsay.application.node.TopicMessage;
 import dev.hearsay.application.log.DeliverCallLog;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
@@ -64,6 +69,8 @@ abstract class NodeApi implements CommitService {
   /** A limit below which the node can calculate in nanoseconds. */
   private static final Duration MAX_REQUEST_AGE = Duration.ofDays(36_500);
 
+  private static final Pattern TOPIC_NAME = Pattern.compile("[\\w.-]{1,249}");
+
   final NodePorts ports;
   final CommandSender commands = new CommandSender(this::submit, this::hasEnded);
   final SubscriptionQueues subscriptions;
@@ -80,6 +87,7 @@ abstract class NodeApi implements CommitService {
   /** The number of each channel's joins that have not completed. */
   private final Map<ChannelId, Integer> joining = new ConcurrentHashMap<>();
 
+  private final Set<TopicMessage.Name> openTopics = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile boolean mayBeListed;
   private volatile boolean isFullNode;
@@ -109,6 +117,7 @@ abstract class NodeApi implements CommitService {
       case Output.Delivered delivered -> subscriptions.put(delivered.subscription(), output);
       case Output.OfBlocks blocks -> subscriptions.put(blocks.subscription(), output);
       case Output.PassedThrough passed -> subscriptions.put(passed.subscription(), output);
+      case Output.ToTopic message -> subscriptions.put(message.subscription(), output);
       case Output.Lagging(long id) -> subscriptions.cutOffIfUnread(id);
     }
   }
@@ -428,6 +437,32 @@ abstract class NodeApi implements CommitService {
     Arguments.requirePresent("consumer", consumer);
     Arguments.requirePresent("gaps", gaps);
     return followed.follow(new FollowedChannel.Request(config, store, consumer, gaps));
+  }
+
+  @Override
+  public Topic topic(
+      ChannelId channel,
+      String name,
+      BiConsumer<ValidatedIdentity, Bytes> onEvent,
+      BiFunction<ValidatedIdentity, Bytes, Bytes> onQuestion) {
+    Arguments.requireComplete("channel", channel);
+    Arguments.requirePresent("name", name);
+    Arguments.requirePresent("onEvent", onEvent);
+    Arguments.requirePresent("onQuestion", onQuestion);
+    String rule = "have 1 to 249 ASCII letters, digits, periods, hyphens or underscores";
+    Require.that(TOPIC_NAME.matcher(name).matches(), "name", name, rule);
+    if (hasEnded()) {
+      throw CommandSender.stopped();
+    }
+    if (!channel.isNone()) {
+      requireJoined(channel);
+    }
+    TopicMessage.Name topic = new TopicMessage.Name(channel, name);
+    if (!openTopics.add(topic)) {
+      throw new IllegalStateException("topic '%s' is already open".formatted(name));
+    }
+    var handlers = new Topic.Handlers(onEvent, onQuestion);
+    return new Topic(topic, handlers, this, () -> openTopics.remove(topic));
   }
 
   /** Returns whether the node is in a channel, or has begun to join it. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.node.TopicMessage;
 import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
@@ -120,6 +121,14 @@ final class SubscriptionQueues {
         MessageFilter.<IncomingMessage>everything().saying(content),
         Command.SubscribeUnclaimed::new,
         passedThrough());
+  }
+
+  /** The node counts a topic's unhandled messages by itself, so they need no receipts. */
+  Subscription<Output.ToTopic> openTopic(TopicMessage.Name name) {
+    return subscribe(
+        MessageFilter.<Output.ToTopic>everything(),
+        (id, _) -> new Command.OpenTopic(id, name),
+        (output, queue, _) -> queue.put((Output.ToTopic) output, () -> {}));
   }
 
   private Converter<IncomingMessage> passedThrough() {

@@ -308,9 +308,9 @@ public final class ChannelState implements ChannelAudience.Lookup {
     }
   }
 
-  /** Returns whether a peer answers requests for the digest of a stored block. */
-  public boolean sendsDigests(PkiId peer) {
-    return node.signals(peer, HeartbeatFlags.SENDS_DIGESTS);
+  /** Returns whether a peer's latest heartbeat has one of the {@link HeartbeatFlags}. */
+  public boolean signals(PkiId peer, long flag) {
+    return node.signals(peer, flag);
   }
 
   /** Records that this node gets a channel's blocks from an orderer. */

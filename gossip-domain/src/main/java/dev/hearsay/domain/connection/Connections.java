@@ -140,6 +140,16 @@ public final class Connections {
     sender.acknowledge(message, error);
   }
 
+  /** Counts a response as the successful acknowledgment of the message with the same nonce. */
+  public void takeAsAcknowledgment(ReceivedMessage response, Now now) {
+    acks.complete(response.signed().message().nonce(), response.from().peer().pkiId(), "", now);
+  }
+
+  /** Returns whether fewer than half of the allowed acknowledgments are pending. */
+  public boolean hasRoomForAcks() {
+    return acks.isBelowHalf();
+  }
+
   /**
    * Closes all links to a peer, stops handling its messages, and drops the messages queued for it.
    * The peer may reconnect, and callers may send to it again.

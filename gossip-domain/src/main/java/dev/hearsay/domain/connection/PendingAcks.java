@@ -33,6 +33,10 @@ final class PendingAcks {
     return messages.size() >= limit;
   }
 
+  boolean isBelowHalf() {
+    return messages.size() < limit / 2;
+  }
+
   ResourceUsage usage() {
     return new ResourceUsage("pending acknowledgments", messages.size(), limit);
   }

@@ -162,6 +162,11 @@ public final class Discovery implements MembershipView {
     heartbeats.advertise(feature);
   }
 
+  /** Like {@link #advertise}, and tells the members without waiting for the next heartbeat. */
+  public void advertiseSoon(long feature) {
+    heartbeats.advertiseSoon(feature);
+  }
+
   private static void requireMetadataWithinLimit(Bytes metadata, DiscoveryLimits limits) {
     if (metadata.length() > limits.maxMetadataBytes()) {
       throw new IllegalArgumentException(

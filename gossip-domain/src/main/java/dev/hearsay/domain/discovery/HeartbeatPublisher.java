@@ -114,10 +114,7 @@ final class HeartbeatPublisher {
     boolean mayPush = metadataPushedNanos == null || now.hasPassed(pause, metadataPushedNanos);
     if (hasLivePeers && mayPush && !changed.equals(metadata)) {
       metadataPushedNanos = now.elapsedNanos();
-      earlyHeartbeatRepeated = false;
-      if (!earlyHeartbeatScheduled) {
-        scheduleEarlyHeartbeat();
-      }
+      pushSoon();
     }
     metadata = changed;
     member = null;
@@ -125,6 +122,20 @@ final class HeartbeatPublisher {
 
   void advertise(long feature) {
     features |= feature;
+  }
+
+  void advertiseSoon(long feature) {
+    if (hasLivePeers && (features & feature) == 0) {
+      pushSoon();
+    }
+    advertise(feature);
+  }
+
+  private void pushSoon() {
+    earlyHeartbeatRepeated = false;
+    if (!earlyHeartbeatScheduled) {
+      scheduleEarlyHeartbeat();
+    }
   }
 
   // ---- Heartbeats ----

@@ -30,6 +30,9 @@ public final class HeartbeatFlags {
   /** The node answers requests for the digest of a stored block. */
   public static final long SENDS_DIGESTS = 64;
 
+  /** The node has opened a topic in this run, and responds to the messages of all topics. */
+  public static final long HAS_TOPICS = 128;
+
   /** The flags of a node that splits large blocks. */
   public static final long SPLITS_BLOCKS =
       ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION | ACCEPTS_FLOW_CONTROL;

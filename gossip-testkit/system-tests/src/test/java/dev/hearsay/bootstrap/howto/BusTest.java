@@ -22,7 +22,6 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
-import example.Bus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The events and questions in {@code docs/howto/membership.md}. */
+/** An application's own copy of {@link Bus} keeps working. */
 @Timeout(300)
 class BusTest {
   private static final OrgId ORG = new OrgId("Org1MSP");

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.howto;
 
+import dev.hearsay.application.service.Topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.inject.Guice;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
-import dev.hearsay.application.node.AckReport;
+import dev.hearsay.application.node.TopicReport;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
@@ -32,7 +33,6 @@ import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.pki.DraftCertificate;
 import dev.hearsay.pki.KeyType;
 import dev.hearsay.pki.TestAuthority;
-import example.Bus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,18 +121,24 @@ class PemFilesTest {
             Map.of(Bytes.utf8("price"), Bytes.utf8("9"), Bytes.utf8("stock"), Bytes.utf8("5")));
     try (var node = embedded(file(chain, one), one.key(), file(bundle, one));
         var second = wired(file(chain, two), two.key(), file(bundle, two), node.endpoint())) {
-      new Bus(second, "cache", other::remove, key -> other.getOrDefault(key, Bytes.EMPTY));
-      var bus =
-          new Bus(
-              node.service(), "cache", cache::remove, key -> cache.getOrDefault(key, Bytes.EMPTY));
-      await().atMost(TIMEOUT).until(() -> !bus.instances().isEmpty());
+      var _ = openCache(second, other);
+      Topic topic = openCache(node.service(), cache);
+      var member = topic.awaitMembers(1, TIMEOUT).getFirst();
 
-      AckReport report = Await.result(bus.broadcast(Bytes.utf8("price")), TIMEOUT);
-      Bytes stock = Await.result(bus.ask(bus.instances().getFirst(), Bytes.utf8("stock")), TIMEOUT);
+      TopicReport report = Await.result(topic.broadcast(Bytes.utf8("price")), TIMEOUT);
+      Bytes stock = Await.result(topic.ask(member, Bytes.utf8("stock"), TIMEOUT), TIMEOUT);
 
-      assertThat(report.successes()).isOne();
+      assertThat(report.recipients()).containsExactly(member);
       assertThat(other).containsExactly(Map.entry(Bytes.utf8("stock"), stock));
     }
+  }
+
+  private static Topic openCache(GossipService service, Map<Bytes, Bytes> cache) {
+    return service.topic(
+        ChannelId.NONE,
+        "cache",
+        (from, key) -> cache.remove(key),
+        (from, key) -> cache.getOrDefault(key, Bytes.EMPTY));
   }
 
   @Test

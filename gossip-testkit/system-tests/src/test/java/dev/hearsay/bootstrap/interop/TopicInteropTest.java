@@ -2,24 +2,24 @@
 
 package dev.hearsay.bootstrap.interop;
 
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.application.service.Topic;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.inject.Guice;
-import dev.hearsay.application.node.AckReport;
+import dev.hearsay.application.node.TopicReport;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.domain.id.Bytes;
-import example.Bus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The events and questions in {@code docs/howto/membership.md} leave Fabric peers alone. */
-class BusInteropTest {
+/** Topics leave Fabric peers alone. */
+class TopicInteropTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static GossipService start(FabricNetwork network) {
@@ -27,25 +27,26 @@ class BusInteropTest {
     GossipModule module =
         new GossipModule(network.organization(1).plan().mspId(), member, "localhost:0")
             .bootstrap(network.peer(1, 0).endpoint().text());
-    return Guice.createInjector(module).getInstance(GossipService.class);
+    return module.start();
   }
 
   @FabricTest
-  void instancesThatMeetThroughAFabricPeerSendItNothing(FabricNetwork network) throws Exception {
+  void membersThatMeetThroughAFabricPeerSendItNothing(FabricNetwork network) throws Exception {
     Bytes key = Bytes.utf8("key");
+    Bytes value = Bytes.utf8("value");
     List<Bytes> events = new CopyOnWriteArrayList<>();
     try (GossipService a = start(network);
         GossipService b = start(network)) {
-      Bus bus = new Bus(a, "cache", _ -> {}, text -> text);
-      new Bus(b, "cache", events::add, _ -> Bytes.utf8("value"));
-      await().atMost(TIMEOUT).until(() -> bus.instances().size() == 1 && a.peers().size() > 1);
+      Topic topic = a.topic(ChannelId.NONE, "cache", (_, _) -> {}, (_, text) -> text);
+      var _ = b.topic(ChannelId.NONE, "cache", (_, event) -> events.add(event), (_, _) -> value);
+      var member = topic.awaitMembers(1, TIMEOUT).getFirst();
+      await().atMost(TIMEOUT).until(() -> a.peers().size() > 1);
 
-      AckReport report = Await.result(bus.broadcast(key), TIMEOUT);
+      TopicReport report = Await.result(topic.broadcast(key), TIMEOUT);
 
-      assertThat(report).isEqualTo(new AckReport(1, new TreeMap<>()));
+      assertThat(report).isEqualTo(new TopicReport(Map.of(member, Bytes.EMPTY), Map.of()));
       assertThat(events).containsExactly(key);
-      assertThat(Await.result(bus.ask(bus.instances().getFirst(), key), TIMEOUT).toUtf8())
-          .isEqualTo("value");
+      assertThat(Await.result(topic.ask(member, key, TIMEOUT), TIMEOUT)).isEqualTo(value);
     }
   }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package example;
+package dev.hearsay.bootstrap.howto;
 
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.service.GossipService;
@@ -27,8 +27,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Sends events and questions to the other instances of an application: one hop, at most once. */
-public final class Bus {
+/** A class that applications have copied to send events and questions as private data. */
+final class Bus {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Runs the callbacks of {@link #ask}, so that a slow one delays no other answer or timeout. */

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.node;
+
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.TopicMessage.Kind;
+import dev.hearsay.application.node.TopicMessage.Received;
+import dev.hearsay.domain.channel.ChannelState;
+import dev.hearsay.domain.connection.Connections;
+import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.discovery.Discovery;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.HeartbeatFlags;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.msgstore.FairShares;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/**
+ * Passes the members' events and questions to the application's open topics, and responds once the
+ * handler has returned. Each topic has its own limit on unhandled messages. Owned by the node loop.
+ */
+final class TopicReceiver {
+  private final OrgId ownOrg;
+  private final Load limit;
+  private final Connections connections;
+  private final ChannelState channels;
+  private final Discovery discovery;
+  private final Rejections rejections;
+  private final OutputBuffer outputs;
+  private final Map<TopicMessage.Name, Inbox> byName = new HashMap<>();
+  private final Map<Long, Inbox> bySubscription = new HashMap<>();
+
+  /** An open topic. Its handler gets the messages one at a time, oldest first. */
+  private record Inbox(
+      Command.OpenTopic topic, Queue<Received> unhandled, FairShares<PkiId> shares) {}
+
+  TopicReceiver(
+      OrgId ownOrg,
+      Load limit,
+      Connections connections,
+      ChannelState channels,
+      Discovery discovery,
+      Rejections rejections,
+      OutputBuffer outputs) {
+    this.ownOrg = ownOrg;
+    this.limit = limit;
+    this.connections = connections;
+    this.channels = channels;
+    this.discovery = discovery;
+    this.rejections = rejections;
+    this.outputs = outputs;
+  }
+
+  void open(Command.OpenTopic topic) {
+    var shares = new FairShares<PkiId>(limit.items(), limit.bytes());
+    Inbox inbox = new Inbox(topic, new ArrayDeque<>(), shares);
+    byName.put(topic.name(), inbox);
+    bySubscription.put(topic.subscription(), inbox);
+    discovery.advertiseSoon(HeartbeatFlags.HAS_TOPICS);
+  }
+
+  /** Closes the subscription's topic, if it has one, and ends its senders' wait. */
+  void close(long subscription, Now now) {
+    Inbox inbox = bySubscription.remove(subscription);
+    if (inbox != null) {
+      byName.remove(inbox.topic().name(), inbox);
+      inbox.unhandled().forEach(each -> acknowledge(each, "the topic has been closed", now));
+    }
+  }
+
+  void receive(Received received, Now now) {
+    TopicMessage message = received.message();
+    ValidatedIdentity sender = received.raw().from().peer();
+    int bytes = received.raw().signed().weight();
+    Inbox inbox = byName.get(message.topic());
+    if (inbox == null) {
+      acknowledge(received, TopicMessage.NO_SUCH_TOPIC, now);
+    } else if (!isMember(sender, message.topic().channel())) {
+      reject(received, Rejection.NOT_ELIGIBLE, "the sender is not a known member", now);
+    } else if (message.kind() == Kind.PROBE) {
+      acknowledge(received, "", now);
+    } else if (!inbox.shares().permits(sender.pkiId(), 1, bytes)) {
+      reject(received, Rejection.SUBSCRIBER_FULL, "too many messages are unhandled", now);
+    } else {
+      inbox.shares().add(sender.pkiId(), bytes);
+      inbox.unhandled().add(received);
+      outputs.accept(new Output.ToTopic(inbox.topic().subscription(), sender, message));
+    }
+  }
+
+  private boolean isMember(ValidatedIdentity sender, ChannelId channel) {
+    return channel.isNone()
+        ? sender.org().equals(ownOrg)
+        : channels.isJoined(channel)
+            && channels.view(channel).orElseThrow().peers().stream()
+                .anyMatch(peer -> peer.member().pkiId().equals(sender.pkiId()));
+  }
+
+  /** Counts a message that no handler gets, and tells its sender why. */
+  void reject(Received received, Rejection reason, String detail, Now now) {
+    rejections.add(reason, received.raw().from(), "a topic's message: " + detail);
+    acknowledge(received, detail, now);
+  }
+
+  /** Responds to a topic's oldest message, because its handler has returned or thrown. */
+  void handled(Command.Handled result, Now now) {
+    Inbox inbox = bySubscription.get(result.subscription());
+    if (inbox == null) {
+      return;
+    }
+    Received received = inbox.unhandled().remove();
+    PkiId sender = received.raw().from().peer().pkiId();
+    inbox.shares().remove(sender, received.raw().signed().weight());
+    if (result.hasFailed() || received.message().kind() == Kind.EVENT) {
+      acknowledge(received, result.hasFailed() ? "the handler has failed" : "", now);
+      return;
+    }
+    // An update may have excluded the sender while the handler was running.
+    ChannelId channel = inbox.topic().name().channel();
+    Runnable onDrop = () -> acknowledge(received, Send.NOT_CLEARED, now);
+    if (!channel.isNone() && !channels.isJoined(channel)) {
+      onDrop.run();
+      return;
+    }
+    GossipMessage answer =
+        new TopicMessage(Kind.ANSWER, inbox.topic().name(), result.answer())
+            .write(received.raw().signed().message().nonce(), received.token());
+    Consumer<Now> send = at -> connections.respond(received.raw().from(), answer, at);
+    channels.sendIfCleared(channel, sender, result.dataBytes(), Duration.ZERO, send, onDrop, now);
+  }
+
+  private void acknowledge(Received received, String error, Now now) {
+    connections.acknowledge(received.raw(), error, now);
+  }
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.Output;
+import dev.hearsay.application.node.Reply;
+import dev.hearsay.application.node.TopicMessage;
+import dev.hearsay.application.node.TopicMessage.Kind;
+import dev.hearsay.application.node.TopicReport;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.limit.Require;
+import dev.hearsay.platform.Deadline;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+/**
+ * Sends events and questions to the other nodes that have opened the same {@linkplain
+ * GossipService#topic topic}, its <i>members</i>. A message travels one hop, at most once, to the
+ * members that this node knows at that moment. Thread-safe.
+ *
+ * <p><b>Bursts.</b> Each member gets the messages as fast as its handlers take them, and blocks
+ * have priority. A call blocks while 256 earlier calls are incomplete. If a member confirms nothing
+ * for five seconds, its events and unsent questions are reported as failures until it responds
+ * again, so it delays the other members only once.
+ *
+ * <p>An event, a question or an answer has at most 64 KiB. A larger argument causes an {@link
+ * IllegalArgumentException}, and a larger answer counts as a failure of the handler.
+ */
+public final class Topic implements AutoCloseable {
+  private static final int MAX_INCOMPLETE = 256;
+
+  /** How often {@link #awaitMembers} asks, and how long it waits for the answers. */
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
+
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** A limit below which the node can calculate in nanoseconds. */
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
+
+  private final TopicMessage.Name name;
+  private final CommandSender commands;
+  private final Subscription<Output.ToTopic> messages;
+  private final Runnable onClose;
+  private final Semaphore room = new Semaphore(MAX_INCOMPLETE, /* fair= */ true);
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  /** The application's code for the messages from other members. */
+  record Handlers(
+      BiConsumer<ValidatedIdentity, Bytes> onEvent,
+      BiFunction<ValidatedIdentity, Bytes, Bytes> onQuestion) {}
+
+  Topic(TopicMessage.Name name, Handlers handlers, NodeApi node, Runnable onClose) {
+    this.name = name;
+    this.commands = node.commands;
+    this.onClose = onClose;
+    this.messages = node.subscriptions.openTopic(name);
+    messages.consume(message -> handle(message, handlers, node.commands));
+  }
+
+  private static void handle(Output.ToTopic in, Handlers handlers, CommandSender commands) {
+    Bytes answer = Bytes.EMPTY;
+    boolean hasFailed = true;
+    try {
+      Bytes data = in.message().data();
+      if (in.message().kind() == Kind.EVENT) {
+        handlers.onEvent().accept(in.from(), data);
+      } else {
+        answer = requireFits("answer", handlers.onQuestion().apply(in.from(), data));
+      }
+      hasFailed = false;
+    } finally {
+      commands.send(new Command.Handled(in.subscription(), answer, hasFailed));
+    }
+  }
+
+  /**
+   * Sends an event to all other members.
+   *
+   * @return a stage that says which members have handled the event, which may be none
+   */
+  public CompletionStage<TopicReport> broadcast(Bytes event) {
+    return send(Kind.EVENT, requireFits("event", event), PkiId.NONE, Duration.ZERO);
+  }
+
+  /**
+   * Asks all other members.
+   *
+   * @return a stage that completes once all members have answered or failed, or after the timeout
+   */
+  public CompletionStage<TopicReport> askAll(Bytes question, Duration timeout) {
+    return ask(question, PkiId.NONE, timeout);
+  }
+
+  /**
+   * Asks one member.
+   *
+   * @return a stage with the answer. It fails with {@link NoAnswerException} if that node is not a
+   *     member, its handler throws, or the timeout expires
+   */
+  public CompletionStage<Bytes> ask(ValidatedIdentity member, Bytes question, Duration timeout) {
+    Arguments.requireComplete("member", member);
+    return ask(question, member.pkiId(), timeout)
+        .thenApply(report ->
+            report.answers().values().stream()
+                .findFirst()
+                .orElseThrow(() -> new NoAnswerException(name.text(), member, report)));
+  }
+
+  private CompletionStage<TopicReport> ask(Bytes question, PkiId only, Duration timeout) {
+    Arguments.requirePresent("timeout", timeout);
+    Require.positive("timeout", timeout);
+    Duration limited = timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT;
+    return send(Kind.QUESTION, requireFits("question", question), only, limited);
+  }
+
+  /**
+   * Waits until at least that many other members accept this node's messages, and returns them.
+   *
+   * @throws TimeoutException if there are too few members
+   */
+  public List<ValidatedIdentity> awaitMembers(int count, Duration timeout)
+      throws InterruptedException, TimeoutException {
+    Arguments.requirePresent("timeout", timeout);
+    Require.that(count >= 0, "count", count, "be 0 or more");
+    long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)); // Cannot overflow.
+    Deadline deadline = Deadline.after(Duration.ofNanos(nanos));
+    while (true) {
+      long wait = Math.min(deadline.remainingNanos(), PROBE_TIMEOUT.toNanos());
+      Duration patience = Duration.ofNanos(Math.max(wait, PROBE_INTERVAL.toNanos()));
+      TopicReport report =
+          Await.result(send(Kind.PROBE, Bytes.EMPTY, PkiId.NONE, patience), MAX_TIMEOUT);
+      int found = report.recipients().size();
+      if (found >= count) {
+        return List.copyOf(report.recipients());
+      }
+      if (deadline.remainingNanos() <= 0) {
+        throw new TimeoutException(
+            "only %s of %s members have topic '%s'".formatted(found, count, name.text()));
+      }
+      Thread.sleep(PROBE_INTERVAL);
+    }
+  }
+
+  private CompletionStage<TopicReport> send(Kind kind, Bytes data, PkiId only, Duration timeout) {
+    if (isClosed.get()) {
+      throw new IllegalStateException("topic '%s' is closed".formatted(name.text()));
+    }
+    room.acquireUninterruptibly();
+    Command command = new Command.SendToTopic(new TopicMessage(kind, name, data), only, timeout);
+    return commands
+        .request(command, room::release)
+        .thenApply(reply -> CommandSender.expect(Reply.Reported.class, reply).report());
+  }
+
+  private static Bytes requireFits(String name, Bytes data) {
+    Arguments.requirePresent(name, data);
+    if (data.length() > TopicMessage.MAX_BYTES) {
+      throw new IllegalArgumentException(
+          "%s of %s bytes; a topic carries at most %s"
+              .formatted(name, data.length(), TopicMessage.MAX_BYTES));
+    }
+    return data;
+  }
+
+  /**
+   * Leaves the topic, which can then be opened again. Unhandled messages are reported to their
+   * senders as failures, and earlier calls still complete. Later calls throw {@link
+   * IllegalStateException}. This method does not wait for a running handler.
+   */
+  @Override
+  public void close() {
+    if (!isClosed.getAndSet(true)) {
+      messages.close();
+      onClose.run();
+    }
+  }
+}
