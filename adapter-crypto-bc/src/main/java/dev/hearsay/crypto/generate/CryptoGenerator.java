@@ -187,6 +187,10 @@ public final class CryptoGenerator {
     return Files.exists(node.mspFolder());
   }
 
+  static Path enrollmentFile(Member member) {
+    return member.mspFolder().resolve("signcerts").resolve(member.name() + "-cert.pem");
+  }
+
   private static MspPart part(Path file) {
     return new MspPart(file.toString(), PemFile.read(file));
   }
@@ -450,10 +454,6 @@ public final class CryptoGenerator {
       return libraries.supports(authorities.identities().certificate().publicKey())
           ? libraries
           : libraries.with(identities.signatures());
-    }
-
-    private static Path enrollmentFile(Member member) {
-      return member.mspFolder().resolve("signcerts").resolve(member.name() + "-cert.pem");
     }
 
     private Bytes enrollment(Member member, Role role, SubjectPublicKeyInfo key) {

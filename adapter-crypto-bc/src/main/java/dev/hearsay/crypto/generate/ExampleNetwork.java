@@ -2,13 +2,14 @@
 package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.msp.ChannelOrganizations;
+import dev.hearsay.crypto.generate.ExampleChannel.Ordering;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.wire.config.OrdererSettings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
  */
 public final class ExampleNetwork {
   private static final String ORDERER_ORG = "OrdererMSP";
+
+  /** A genesis block must list an orderer, although this network runs none. */
+  private static final Endpoint NO_ORDERER = Endpoint.of("localhost", 7050);
 
   private final GeneratedNetwork keys;
 
@@ -51,15 +55,11 @@ public final class ExampleNetwork {
    * @throws IllegalArgumentException if there is no such peer
    */
   public Path peer(String mspId, int index) {
-    return keys.peerOrganizations().stream()
-        .filter(org -> org.plan().mspId().equals(mspId) && index >= 0 && index < org.nodes().size())
-        .map(org -> org.nodes().get(index).mspFolder().resolveSibling(""))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(mspId + " has no peer " + index));
+    return keys.peer(mspId, index).directory();
   }
 
   /**
-   * Returns the configuration of a channel that contains all organizations.
+   * Returns the configuration of a channel that contains all organizations, and never changes.
    *
    * @param anchorPeers the {@code host:port} address of a peer in {@code Org1MSP}, then of one in
    *     {@code Org2MSP}, and so on. Organizations find each other only if at least one has an
@@ -67,24 +67,55 @@ public final class ExampleNetwork {
    * @throws IllegalArgumentException if an address is malformed, or has no organization
    */
   public ChannelConfig channel(ChannelId channel, String... anchorPeers) {
-    List<ChannelConfig.Organization> members = new ArrayList<>();
-    for (GeneratedNetwork.Organization org : keys.peerOrganizations()) {
-      members.add(read(org, Stream.of(anchorPeers).skip(members.size()).limit(1)));
-    }
-    if (anchorPeers.length > members.size()) {
-      throw new IllegalArgumentException("specify at most one anchor peer per organization");
-    }
-    var orderers = read(keys.ordererOrganizations().getFirst(), Stream.empty());
+    var orderers = keys.ordererOrganizations().getFirst().inChannel(List.of());
+    var members = withAnchors(mspIds(), anchorPeers);
     return new ChannelConfig(channel, /* sequence= */ 1, members, List.of(orderers));
   }
 
-  private static ChannelConfig.Organization read(
-      GeneratedNetwork.Organization org, Stream<String> anchors) {
-    return ChannelOrganizations.read(
-        org.mspFolder(), org.plan().mspId(), anchors.map(Endpoint::parse).toList());
+  /**
+   * Creates a channel that has a genesis block, so that a test can change it. The channel contains
+   * all organizations. Each call creates another genesis block, and thus another chain.
+   *
+   * @param anchorPeers as in {@link #channel}
+   * @throws IllegalArgumentException if an address is malformed, or has no organization
+   */
+  public ExampleChannel genesis(ChannelId channel, String... anchorPeers) {
+    return genesis(channel, mspIds(), anchorPeers);
   }
 
-  /** Returns a new source of signed blocks for a channel, which starts at block 1. */
+  /**
+   * Works like {@link #genesis(ChannelId, String...)}, but leaves out the organizations that a test
+   * {@linkplain ExampleChannel#add adds} later.
+   *
+   * @param mspIds the first organizations, in the order of their anchor peers
+   * @throws IllegalArgumentException also if the network lacks one of the organizations
+   */
+  public ExampleChannel genesis(ChannelId channel, List<String> mspIds, String... anchorPeers) {
+    var signatures = SignatureProvider.select(ProviderPreference.AUTO);
+    var ordering = new Ordering(NO_ORDERER, OrdererSettings.DEFAULTS, signatures, _ -> {});
+    return new ExampleChannel(channel, keys, withAnchors(mspIds, anchorPeers), ordering);
+  }
+
+  private List<String> mspIds() {
+    return keys.peerOrganizations().stream().map(org -> org.plan().mspId()).toList();
+  }
+
+  private List<ChannelConfig.Organization> withAnchors(List<String> mspIds, String... anchorPeers) {
+    if (anchorPeers.length > mspIds.size()) {
+      throw new IllegalArgumentException("specify at most one anchor peer per organization");
+    }
+    List<ChannelConfig.Organization> members = new ArrayList<>();
+    for (String mspId : mspIds) {
+      Stream<String> anchor = Stream.of(anchorPeers).skip(members.size()).limit(1);
+      members.add(keys.peerOrganization(mspId).inChannel(anchor.map(Endpoint::parse).toList()));
+    }
+    return members;
+  }
+
+  /**
+   * Returns a new source of signed blocks for a {@link #channel}, which starts at block 1. A
+   * channel with a genesis block has {@linkplain ExampleChannel#orderer its own source}.
+   */
   public BlockMaker orderer(ChannelId channel) {
     Path msp = keys.ordererOrganizations().getFirst().nodes().getFirst().mspFolder();
     var signatures = SignatureProvider.select(ProviderPreference.AUTO);

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.generate;
 
+import dev.hearsay.crypto.msp.ChannelOrganizations;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -26,6 +30,21 @@ public record GeneratedNetwork(
     ordererOrganizations = List.copyOf(ordererOrganizations);
   }
 
+  Organization peerOrganization(String mspId) {
+    return peerOrganizations.stream()
+        .filter(org -> org.plan().mspId().equals(mspId))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("the network has no " + mspId));
+  }
+
+  Member peer(String mspId, int index) {
+    return peerOrganizations.stream()
+        .filter(org -> org.plan().mspId().equals(mspId) && index >= 0 && index < org.nodes().size())
+        .map(org -> org.nodes().get(index))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(mspId + " has no peer " + index));
+  }
+
   /**
    * A generated organization.
    *
@@ -46,6 +65,12 @@ public record GeneratedNetwork(
     public Organization {
       nodes = List.copyOf(nodes);
     }
+
+    /** Returns the organization's part of a channel configuration. */
+    @InternalApi
+    public ChannelConfig.Organization inChannel(List<Endpoint> anchors) {
+      return ChannelOrganizations.read(mspFolder, plan.mspId(), anchors);
+    }
   }
 
   /**
@@ -56,7 +81,13 @@ public record GeneratedNetwork(
    * @param tlsFolder the directory that contains {@code ca.crt}, plus {@code server.crt} and {@code
    *     server.key} for a node or {@code client.crt} and {@code client.key} for an administrator
    */
-  public record Member(String name, Path mspFolder, Path tlsFolder) {}
+  public record Member(String name, Path mspFolder, Path tlsFolder) {
+
+    /** Returns the directory that contains the member's MSP and TLS directories. */
+    public Path directory() {
+      return mspFolder.resolveSibling("");
+    }
+  }
 
   /**
    * The CAs of an organization.

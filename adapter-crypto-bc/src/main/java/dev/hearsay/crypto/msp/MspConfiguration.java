@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The configuration of an organization's MSP. {@link Msp#of} validates it.
@@ -32,6 +33,12 @@ public record MspConfiguration(
   public MspConfiguration {
     admins = List.copyOf(admins);
     revocations = List.copyOf(revocations);
+  }
+
+  /** Returns this configuration with an additional CRL. */
+  public MspConfiguration withRevocations(MspPart crl) {
+    List<MspPart> crls = Stream.concat(revocations.stream(), Stream.of(crl)).toList();
+    return new MspConfiguration(mspId, authorities, tlsAuthorities, admins, crls, units, hashes);
   }
 
   /**

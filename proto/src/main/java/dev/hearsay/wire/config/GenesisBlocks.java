@@ -13,6 +13,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Timestamp;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.config.ChannelRules;
@@ -136,7 +137,9 @@ public final class GenesisBlocks {
 
   // ---- groups of the configuration
 
-  private static ConfigGroup channelGroup(
+  /** Returns the root group of a channel's configuration, in which all versions are 0. */
+  @InternalApi
+  public static ConfigGroup channelGroup(
       NewChannel channel, OrdererSettings settings, HashFunction function) {
     return groupWithMetaPolicies()
         .value("HashingAlgorithm", HashingAlgorithm.newBuilder().setName(function.name()).build())
