@@ -133,6 +133,12 @@ final class BlockingLog implements ChannelLog {
     }
   }
 
+  @Override
+  public void awaitConsumed(long number, Duration timeout)
+      throws InterruptedException, TimeoutException {
+    channel.progress.await(number, timeout, this::waiting);
+  }
+
   private void requireOpen() {
     if (channel.isStopping()) {
       throw new IllegalStateException("the log of channel '%s' is closed".formatted(name));

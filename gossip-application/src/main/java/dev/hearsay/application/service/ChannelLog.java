@@ -92,6 +92,17 @@ public interface ChannelLog extends AutoCloseable {
    */
   void awaitCopies(int peers, Duration timeout) throws InterruptedException, TimeoutException;
 
+  /**
+   * Waits until the consumer has returned from a block, in this run or an earlier one. The caller
+   * then sees the consumer's effects. A block also counts if the {@link GapPolicy} has skipped it.
+   * The consumer itself cannot wait for its current block or a later one.
+   *
+   * @throws TimeoutException if the consumer has not had the block in time; the message says what
+   *     the log is {@linkplain #waiting waiting} for
+   * @throws IllegalStateException if the log or the node is closed first
+   */
+  void awaitConsumed(long number, Duration timeout) throws InterruptedException, TimeoutException;
+
   /** Returns the last durable block's number plus one. The first block is number 1. */
   long height();
 

@@ -53,6 +53,8 @@ public final class FollowedChannel {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
+  final ConsumerProgress progress = new ConsumerProgress();
+
   private final ChannelGossip node;
   private final EventLoop loop;
   private final Shared shared;
@@ -127,6 +129,7 @@ public final class FollowedChannel {
                 step -> writing.attempt(step::run),
                 step -> saving.attempt(step::run)),
             this::stored);
+    progress.advanceTo(store.position());
     this.follower = new Follower(store, node, loop, this::followerStopped);
     this.publisher = new StorePublisher(channel, store, configurations, follower, loop, shared);
     CallWatch calls = new CallWatch(timeout, loop::now);
@@ -273,6 +276,7 @@ public final class FollowedChannel {
   private void passAll() throws Exception {
     while (mayConsume && feed.passNext()) {
       consuming.succeeded();
+      progress.advanceTo(store.position());
     }
   }
 
@@ -361,6 +365,7 @@ public final class FollowedChannel {
           CallbackFailure.printable(failure));
     } finally {
       configurations.close();
+      progress.end();
       stopped.complete(null);
     }
   }

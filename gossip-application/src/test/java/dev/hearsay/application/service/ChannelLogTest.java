@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -104,6 +107,82 @@ class ChannelLogTest {
     await()
         .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(log.waiting().orElse("")).contains(reason));
+  }
+
+  @Test
+  void awaitConsumedReturnsOnlyAfterTheConsumerHasReturned() throws Exception {
+    CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+    ChannelLog log =
+        follow(
+            start("a", ORG),
+            block -> {
+              mayReturn.join();
+              received.add(block);
+            });
+    List<Bytes> chain = chain(1, "one");
+    log.publish(1, chain.getFirst());
+    assertThatThrownBy(() -> log.awaitConsumed(1, Duration.ofMillis(50)))
+        .isInstanceOf(TimeoutException.class);
+
+    FutureTask<Void> waiting = waitForConsumer(log, 1);
+    mayReturn.complete(null);
+
+    assertThat(waiting).succeedsWithin(TIMEOUT);
+    assertThat(received).isEqualTo(chain);
+  }
+
+  /** Returns once another thread waits for the consumer, without a timeout. */
+  private static FutureTask<Void> waitForConsumer(ChannelLog log, long number) {
+    FutureTask<Void> task =
+        new FutureTask<>(() -> {
+          log.awaitConsumed(number, ChronoUnit.FOREVER.getDuration());
+          return null;
+        });
+    Thread thread = Thread.ofPlatform().daemon().start(task);
+    await().atMost(TIMEOUT).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    return task;
+  }
+
+  @Test
+  void awaitConsumedCountsEarlierRunsAndSkippedBlocks() throws Exception {
+    follow(start("a", ORG), storeWith(chain(2, "old"), 1)).awaitConsumed(2, Duration.ZERO);
+    ChannelLog late = follow(start("b", ORG), GapPolicy.startAt(5));
+
+    late.awaitConsumed(4, Duration.ZERO);
+
+    assertThatThrownBy(() -> late.awaitConsumed(-1L, Duration.ofSeconds(-1)))
+        .hasMessageStartingWith("the consumer has not had block 18446744073709551615");
+  }
+
+  @Test
+  void awaitConsumedSaysWhatHoldsUpTheBlock() {
+    ChannelLog log =
+        follow(
+            start("a", ORG),
+            _ -> {
+              throw new IllegalStateException("no database");
+            });
+    log.publish(1, chain(1, "one").getFirst());
+    assertWaits(log, "no database");
+
+    assertThatThrownBy(() -> log.awaitConsumed(1, Duration.ZERO))
+        .isInstanceOf(TimeoutException.class)
+        .hasMessageContainingAll("block 1", "no database");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void closingEndsTheWaitForTheConsumer(boolean closesNode) {
+    GossipService node = start("a", ORG);
+    ChannelLog log = follow(node, received::add);
+    FutureTask<Void> waiting = waitForConsumer(log, 1);
+
+    (closesNode ? (Runnable) node::close : (Runnable) log::close).run();
+
+    assertThat(waiting)
+        .failsWithin(TIMEOUT)
+        .withThrowableThat()
+        .withCauseInstanceOf(IllegalStateException.class);
   }
 
   private void assertReceives(List<Bytes> chain) {

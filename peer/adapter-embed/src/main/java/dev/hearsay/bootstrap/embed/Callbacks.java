@@ -2,15 +2,19 @@
 package dev.hearsay.bootstrap.embed;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static java.util.stream.Collectors.toMap;
 
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.follower.ClosingException;
+import dev.hearsay.application.service.ConsumerProgress;
 import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.GapPolicy;
 import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.peer.commit.CommitListener;
 import dev.hearsay.platform.Deadline;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +52,7 @@ final class Callbacks extends CommitListener.Ignoring implements AutoCloseable {
   record OfChannel(Consumer<LedgerBlock> blocks, GapPolicy gaps, boolean hasOwnLedger) {}
 
   private final Map<ChannelId, OfChannel> consumers;
+  private final Map<ChannelId, ConsumerProgress> progress;
   private final GossipMetrics listeners;
   private final Duration closeTimeout;
   private final ThreadPool threads = Threads.pool("callback", Threads.MAX_BLOCKED);
@@ -62,8 +68,9 @@ final class Callbacks extends CommitListener.Ignoring implements AutoCloseable {
   Callbacks(
       Map<ChannelId, OfChannel> consumers, List<GossipMetrics> listeners, Duration closeTimeout) {
     this.consumers = Map.copyOf(consumers);
+    this.progress =
+        consumers.keySet().stream().collect(toMap(id -> id, _ -> new ConsumerProgress()));
     this.listeners = GossipMetrics.all(listeners);
-
     this.closeTimeout = closeTimeout;
   }
 
@@ -89,6 +96,22 @@ final class Callbacks extends CommitListener.Ignoring implements AutoCloseable {
     }
   }
 
+  /** Returns how far a channel's consumer has come. */
+  ConsumerProgress progress(ChannelId channel) {
+    return Optional.ofNullable(progress.get(channel))
+        .orElseThrow(() -> new UnknownChannelException(channel));
+  }
+
+  /** Ends all waits for the consumers. */
+  void endProgress() {
+    progress.values().forEach(ConsumerProgress::end);
+  }
+
+  @Override
+  public void startsAt(ChannelId channel, long height, BlockReader ledger) {
+    progress(channel).advanceTo(height);
+  }
+
   @Override
   public void skipped(ChannelId channel, BlockRange blocks) {
     OfChannel application = Objects.requireNonNull(consumers.get(channel));
@@ -108,6 +131,7 @@ final class Callbacks extends CommitListener.Ignoring implements AutoCloseable {
                       new LedgerBlock(
                           channel, number, SerializedBlocks.withoutValidityFlags(block))));
     }
+    progress(channel).advanceTo(number + 1);
   }
 
   private void call(OfChannel application, Runnable callback) {

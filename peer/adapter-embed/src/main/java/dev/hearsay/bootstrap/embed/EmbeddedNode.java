@@ -86,6 +86,7 @@ public final class EmbeddedNode implements AutoCloseable {
     this.channels = channels;
     this.callbacks = callbacks;
     this.shutdown = new Shutdown(resources, ended);
+    var _ = ended.whenComplete((_, _) -> callbacks.endProgress());
     channels.all().forEach(channel -> failWith(channel.refusal()));
     failWith(callbacks.node().listeners().overflow());
     var _ =
@@ -251,6 +252,21 @@ public final class EmbeddedNode implements AutoCloseable {
     publisher
         .checkCopies(headline.channel(), headline.number(), block, peers)
         .await(timeout, this::requireOpen);
+  }
+
+  /**
+   * Waits until a channel's consumer has returned from a block, in this run or an earlier one. The
+   * caller then sees the consumer's effects. A block also counts if the channel has skipped it. A
+   * consumer cannot wait for its current block or a later one.
+   *
+   * @throws TimeoutException if the consumer has not had the block in time; the message says what
+   *     the channel is {@linkplain #waiting waiting} for
+   * @throws UnknownChannelException if the node was not started with this channel
+   * @throws IllegalStateException if the node {@linkplain #termination terminates} first
+   */
+  public void awaitConsumed(ChannelId channel, long number, Duration timeout)
+      throws InterruptedException, TimeoutException {
+    callbacks.progress(channel).await(number, timeout, () -> waiting(channel));
   }
 
   private static BlockHeadline headlineOf(Bytes block) {

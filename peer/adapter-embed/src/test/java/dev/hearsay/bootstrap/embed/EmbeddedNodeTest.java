@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.ForkedBlockException;
+import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
@@ -104,6 +105,31 @@ class EmbeddedNodeTest {
           .containsExactly("1 one", "2 two", "3 three");
       assertThat(published).hasSize(3);
     }
+  }
+
+  @Test
+  void awaitConsumedWaitsForTheConsumerUntilTheNodeTerminates() throws Exception {
+    ChannelId channel = ChannelId.of("mychannel");
+    Path log = folder.resolve("blocks");
+    try (EmbeddedNode first = network.first().channel(network.genesis()).start()) {
+      try (EmbeddedNode second =
+          network.second(first).channel(network.genesis(), log, this::receive).start()) {
+        assertThatThrownBy(() -> second.awaitConsumed(channel, 1, Duration.ZERO))
+            .isInstanceOf(TimeoutException.class);
+        assertThatThrownBy(() -> second.awaitConsumed(ChannelId.of("other"), 1, TIMEOUT))
+            .isInstanceOf(UnknownChannelException.class);
+
+        first.publish(block("one"));
+        second.awaitConsumed(channel, 1, TIMEOUT);
+
+        assertThat(received).containsExactly("1 one");
+      }
+    }
+    EmbeddedNode restarted = network.first().channel(network.genesis(), log, this::receive).start();
+    restarted.close();
+    restarted.awaitConsumed(channel, 1, Duration.ZERO);
+    assertThatThrownBy(() -> restarted.awaitConsumed(channel, 2, TIMEOUT))
+        .isInstanceOf(IllegalStateException.class);
   }
 
   @Test
