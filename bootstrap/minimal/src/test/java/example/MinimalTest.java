@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package example;
 
+import org.junit.jupiter.api.function.Executable;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -13,19 +15,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MinimalTest {
 
-  @Test
-  void blockTravelsOverGrpcAndThenOverItsReplacement() throws Exception {
+  private static List<String> receivedBy(Executable program) throws Throwable {
     PrintStream console = System.out;
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     System.setOut(new PrintStream(output, true, UTF_8));
     try {
-      Minimal.main(new String[0]);
+      program.execute();
     } finally {
       System.setOut(console);
     }
     console.print(output.toString(UTF_8));
+    return output.toString(UTF_8).lines().filter(line -> line.startsWith("received")).toList();
+  }
 
-    assertThat(output.toString(UTF_8).lines().filter(line -> line.startsWith("received")))
+  @Test
+  void firstProgramPassesABlock() throws Throwable {
+    assertThat(receivedBy(() -> Hello.main(new String[0]))).containsExactly("received block 1");
+  }
+
+  @Test
+  void blockTravelsOverGrpcAndThenOverItsReplacement() throws Throwable {
+    assertThat(receivedBy(() -> Minimal.main(new String[0])))
         .satisfiesExactly(
             line -> assertThat(line).matches("received block 1 from 127.0.0.1:\\d+"),
             line -> assertThat(line).isEqualTo("received block 1 from alice:7051"));

@@ -34,6 +34,13 @@ class ReadmeTest {
         .allMatch(HowToPage.Excerpt::isInSource);
   }
 
+  @Test
+  void firstProgramHasAtMostTwentyLines() {
+    String program = README.substring(README.indexOf("```java\n")).split("```", -1)[1];
+
+    assertThat(program.lines().skip(1)).hasSizeBetween(10, 20);
+  }
+
   private static String altTextOfTheChart() {
     int end = README.indexOf("](docs/pictures/performance.svg)");
     return README.substring(README.lastIndexOf("![", end), end);

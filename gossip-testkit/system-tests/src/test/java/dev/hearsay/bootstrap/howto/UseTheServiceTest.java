@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.howto;
 
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.application.service.ChannelLog;
+import dev.hearsay.ledger.DiskStore;
+import dev.hearsay.crypto.generate.ExampleChannel;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -90,6 +95,28 @@ class UseTheServiceTest {
       assertThat(CountingCrypto.SIGNATURES).hasPositiveValue();
       assertThat(log.lines().toString()).doesNotContain("wrap", "port:", "adapter");
     }
+  }
+
+  @Test
+  void writerContinuesAfterARestartAndKeepsItsRevocation(@TempDir Path data) throws Exception {
+    ExampleChannel channel = network.genesis(CHANNEL);
+    List<Long> consumed = new CopyOnWriteArrayList<>();
+    for (int run = 1; run <= 2; run++) {
+      try (var store = DiskStore.open(data);
+          var node = new GossipModule("Org1MSP", network.peer("Org1MSP", 0), "localhost:0").start()) {
+        ChannelLog log = node.follow(channel.config(), store, (number, _) -> consumed.add(number));
+        BlockMaker orderer = channel.orderer();
+        store.read(log.height() - 1).ifPresent(orderer::after);
+
+        if (run == 1) {
+          log.publish(log.height(), orderer.configuring(channel.revoke("Org1MSP", 1)).serialized());
+        }
+        log.publish(log.height(), orderer.next("entry").serialized());
+        log.awaitConsumed(log.height() - 1, TIMEOUT);
+        assertThat(node.view().channel(CHANNEL).orElseThrow().config().sequence()).isOne();
+      }
+    }
+    assertThat(consumed).containsExactly(1L, 2L, 3L);
   }
 
   @Test
