@@ -10,12 +10,16 @@ import java.util.function.Consumer;
  * A queue of messages that a node fills and a subscriber drains by iterating, polling, or
  * registering a consumer. Thread-safe; each message goes to one reader.
  *
- * <p>The queue is bounded by count and size (see {@code ServiceSettings}). Blocks are never
- * dropped. Instead, when the unread blocks exceed {@code ServiceSettings.unreadBlocks}, their
+ * <p>The queue is bounded by count and size (see {@code ServiceSettings}). It never drops a
+ * block. Instead, when the unread blocks exceed {@code ServiceSettings.unreadBlocks}, their
  * channel accepts only the lowest missing blocks and blocks that are already being verified. This
  * restriction lasts until the backlog has fallen to half the limit. Other messages are dropped when
  * the queue is full, and counted as {@code SUBSCRIBER_FULL}. If the node leaves and rejoins a
  * channel, the channel's blocks are delivered again, except for those below the ledger height.
+ *
+ * <p>If no peer supplies a block, the node may skip it without telling the subscriber. Only
+ * listeners learn of that, from the event {@code BlocksSkipped}. To get every block, use {@link
+ * GossipService#follow}.
  *
  * <p>An abandoned subscription must not block its channel for other subscribers. The node therefore
  * closes a subscription that holds too many blocks and has not been read for the duration of {@code

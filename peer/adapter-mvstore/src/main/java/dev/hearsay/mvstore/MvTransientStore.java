@@ -89,8 +89,8 @@ public final class MvTransientStore implements TransientStore {
   /**
    * Opens a store, creating it if necessary.
    *
-   * @param path the file. Its directory should contain nothing else, because this method revokes
-   *     other users' access to that directory
+   * @param path the file. A missing directory is created without access for other users, and an
+   *     existing directory keeps its mode
    * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry. The
    *     file may grow to twice this size
    * @throws UncheckedIOException if the file is not writable, is corrupt, or is already open; the
