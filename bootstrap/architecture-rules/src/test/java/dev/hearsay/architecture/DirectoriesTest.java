@@ -3,26 +3,15 @@ package dev.hearsay.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.Repository;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.xpath.XPath;
-import javax.xml.xpath.XPathConstants;
-import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.w3c.dom.Document;
-import org.w3c.dom.NodeList;
 
 /** The top-level directories are layers, and the POMs depend on them in one direction only. */
 class DirectoriesTest {
@@ -38,11 +27,6 @@ class DirectoriesTest {
           Set.of("gossip-testkit"),
           Set.of("bootstrap"),
           Set.of("dist", ".ci"));
-
-  private static final String DEPENDENCIES =
-      "/project/dependencies/dependency[groupId='dev.hearsay']";
-
-  private final XPath xpath = XPathFactory.newInstance().newXPath();
 
   private record Dependency(String from, String to, boolean isForTests) {
     boolean isAllowed() {
@@ -78,27 +62,15 @@ class DirectoriesTest {
     assertThat(new Dependency(from, to, isForTests).isAllowed()).isFalse();
   }
 
-  private List<Dependency> dependencies() throws Exception {
-    Map<String, String> directories = new HashMap<>();
-    Map<Document, String> poms = new HashMap<>();
-    try (Stream<Path> files =
-        Files.find(Repository.ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
-      for (Path file : files.toList()) {
-        String directory = Repository.ROOT.relativize(file).getName(0).toString();
-        Document pom =
-            DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
-        directories.put(xpath.evaluate("/project/artifactId", pom), directory);
-        poms.put(pom, directory);
-      }
-    }
+  private static List<Dependency> dependencies() throws Exception {
+    Map<String, Pom> poms = Pom.all();
     List<Dependency> found = new ArrayList<>();
-    for (Map.Entry<Document, String> pom : poms.entrySet()) {
-      NodeList used = (NodeList) xpath.evaluate(DEPENDENCIES, pom.getKey(), XPathConstants.NODESET);
-      for (int i = 0; i < used.getLength(); i++) {
-        String artifact = xpath.evaluate("artifactId", used.item(i));
-        String to = Objects.requireNonNull(directories.get(artifact), artifact);
-        boolean isForTests = xpath.evaluate("scope", used.item(i)).equals("test");
-        found.add(new Dependency(pom.getValue(), to, isForTests));
+    for (Pom pom : poms.values()) {
+      for (Pom.Declared used : pom.dependencies()) {
+        if (used.isHearsay()) {
+          Pom to = Objects.requireNonNull(poms.get(used.artifact()), used.artifact());
+          found.add(new Dependency(pom.directory(), to.directory(), used.scope().equals("test")));
+        }
       }
     }
     return found;
