@@ -10,9 +10,9 @@ import java.util.function.Consumer;
  * A queue of messages that a node fills and a subscriber drains by iterating, polling, or
  * registering a consumer. Thread-safe; each message goes to one reader.
  *
- * <p>The queue is bounded by count and size (see {@code ServiceSettings}). It never drops a
- * block. Instead, when the unread blocks exceed {@code ServiceSettings.unreadBlocks}, their
- * channel accepts only the lowest missing blocks and blocks that are already being verified. This
+ * <p>The queue is bounded by count and size (see {@code ServiceSettings}). It never drops a block.
+ * Instead, when the unread blocks exceed {@code ServiceSettings.unreadBlocks}, their channel
+ * accepts only the lowest missing blocks and blocks that are already being verified. This
  * restriction lasts until the backlog has fallen to half the limit. Other messages are dropped when
  * the queue is full, and counted as {@code SUBSCRIBER_FULL}. If the node leaves and rejoins a
  * channel, the channel's blocks are delivered again, except for those below the ledger height.
