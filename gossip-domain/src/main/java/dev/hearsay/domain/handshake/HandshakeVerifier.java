@@ -106,10 +106,10 @@ public final class HandshakeVerifier {
     if (signature.isEmpty()) {
       return new Rejected(Rejection.MISSING_SIGNATURE, "");
     }
-    return crypto.verify(peer, signature, proof.payload())
-        ? new Accepted(peer, proof, probe)
-        : new Rejected(
-            Rejection.BAD_SIGNATURE,
-            "handshake of " + peer.pkiId() + ", " + SignatureFailure.of(peer, crypto));
+    if (crypto.verify(peer, signature, proof.payload())) {
+      return new Accepted(peer, proof, probe);
+    }
+    var cause = SignatureFailure.of(peer, crypto);
+    return new Rejected(cause.reason(), "handshake of " + peer.pkiId() + ", " + cause.detail());
   }
 }

@@ -2,7 +2,6 @@
 package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.id.ValidatedIdentity;
 
 /**
  * Marks the description of a refused certificate that an operator must see, although failures of
@@ -32,17 +31,5 @@ public enum CertificateRefusal {
   /** Returns whether a detail includes a result of {@link #describe}. */
   public boolean isIn(String detail) {
     return detail.contains(mark);
-  }
-
-  /**
-   * Returns why a stored identity of the local organization is no longer valid, or an empty string.
-   * The signatures of such an identity fail even if they are correct.
-   */
-  public static String ofStored(ValidatedIdentity peer, IdentityValidator crypto) {
-    return crypto.validate(peer.identity())
-                instanceof MessageCryptoService.IdentityVerdict.Refused no
-            && LOCAL_IDENTITY.isIn(no.detail())
-        ? no.detail()
-        : "";
   }
 }

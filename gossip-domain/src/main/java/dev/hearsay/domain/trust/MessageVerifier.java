@@ -107,7 +107,8 @@ public final class MessageVerifier {
     return crypto.verifyByChannel(
             reader.channel(), author.identity(), envelope.signature(), envelope.payload())
         ? new Passed<>(new VerifiedMessage(request.message(), author, null))
-        : new Failed<>(Rejection.READERS_RULE_NOT_MET, SignatureFailure.OF_READER);
+        : new Failed<>(
+            Rejection.READERS_RULE_NOT_MET, SignatureFailure.ofReader(author, envelope, crypto));
   }
 
   private VerificationResult<VerifiedMessage> verifyBy(
@@ -132,7 +133,8 @@ public final class MessageVerifier {
       return verifyReader(reader, request);
     }
     if (!crypto.verify(author, envelope.signature(), envelope.payload())) {
-      return new Failed<>(Rejection.BAD_SIGNATURE, SignatureFailure.of(author, crypto));
+      IdentityVerdict.Refused cause = SignatureFailure.of(author, crypto);
+      return new Failed<>(cause.reason(), cause.detail());
     }
     Optional<SecretEnvelope> secret = envelope.secret();
     return secret.isPresent()

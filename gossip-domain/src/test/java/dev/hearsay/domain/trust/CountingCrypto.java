@@ -13,6 +13,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts the signature and the block "good", and counts how often it was asked. */
 final class CountingCrypto implements MessageCryptoService {
@@ -24,6 +25,7 @@ final class CountingCrypto implements MessageCryptoService {
   int blocksVerified;
   int askedByChannel;
   boolean keyIsBroken;
+  @Nullable ValidatedIdentity valid;
 
   @Override
   public ValidatedIdentity self() {
@@ -37,7 +39,9 @@ final class CountingCrypto implements MessageCryptoService {
 
   @Override
   public IdentityVerdict validate(PeerIdentity identity) {
-    return new IdentityVerdict.Refused(Rejection.INVALID_IDENTITY, "never valid");
+    return valid != null && valid.identity().equals(identity)
+        ? new IdentityVerdict.Valid(valid)
+        : new IdentityVerdict.Refused(Rejection.INVALID_IDENTITY, "never valid");
   }
 
   @Override

@@ -97,6 +97,7 @@ class MessageVerificationQueueTest {
 
   @Test
   void anotherSignatureOverTheSamePayloadIsAnotherCheck() {
+    crypto.valid = AUTHOR;
     ask(queue, request(signed(Bytes.utf8("forged"))), FIRST);
     ask(queue, request(signed(CountingCrypto.GOOD)), SECOND);
 
