@@ -14,7 +14,8 @@ public interface IdentityValidator {
   /**
    * Computes the PKI-ID of an identity without validating the identity. Returns empty if the bytes
    * are not an identity. A PKI-ID has 32 bytes. Gossip does not call this method, because {@link
-   * #validate} returns the PKI-ID; {@code hearsay doctor} does.
+   * #validate} returns the PKI-ID; {@code hearsay doctor} does. An adapter that is only for the
+   * gossip service may therefore return empty for an invalid identity.
    */
   Optional<PkiId> pkiIdOf(PeerIdentity identity);
 

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Contract tests for {@link ChannelConfigurations}: a node's crypto service validates identities
  * and signatures against the latest configuration of each channel. {@link CryptoContract} tests
- * more, if the adapter uses Fabric's formats.
+ * more, if the adapter uses Fabric's formats. Only an adapter with a {@link
+ * dev.hearsay.domain.port.LedgerCrypto} must validate members that read no channel.
  */
 @ExtendWith({DisplayNameInFailure.class, FailFast.class})
 public abstract class ChannelConfigurationsContract {
@@ -156,13 +157,13 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
-  @DisplayName("orderer organizations are trusted, but are not readers of the channel")
+  @DisplayName("orderer organizations are not readers, but a full node trusts them")
   public void ordererOrganizationsAreTrustedButDoNotRead() {
     World world = world();
 
     world.acceptOrderer(1, world.foreign());
 
-    assertTrusted(world);
+    assertTrustedByFullNode(world);
     assertThatMemberReads(world, CHANNEL).isFalse();
   }
 
@@ -182,7 +183,7 @@ public abstract class ChannelConfigurationsContract {
                 List.of(),
                 ChannelRules.ofMembers(List.of(world.own()), List.of())));
 
-    assertTrusted(world);
+    assertTrustedByFullNode(world);
     assertThatMemberReads(world, CHANNEL).isFalse();
   }
 
@@ -251,7 +252,7 @@ public abstract class ChannelConfigurationsContract {
     assertForeign(world);
 
     world.acceptOrderer(2, world.foreign());
-    assertTrusted(world);
+    assertTrustedByFullNode(world);
 
     world.accept(CHANNEL, 3, world.own());
     assertForeign(world);
@@ -301,6 +302,13 @@ public abstract class ChannelConfigurationsContract {
 
   private static void assertTrusted(World world) {
     assertThat(world.verdict()).isEqualTo(new IdentityVerdict.Valid(world.member().self()));
+  }
+
+  /** The gossip service needs only the readers of a channel to be valid. */
+  private static void assertTrustedByFullNode(World world) {
+    if (world.crypto().ledgerCrypto().isPresent()) {
+      assertTrusted(world);
+    }
   }
 
   private static void assertForeign(World world) {

@@ -103,6 +103,13 @@ public abstract class CryptoContract extends CryptoCacheContract {
     assertAccepted("the local organization without a channel", isTrusted(self));
   }
 
+  @Test
+  void ordererOrganizationIsTrustedWhileAChannelListsIt() {
+    Answers listed = node.validates(orderer.identity());
+    node.join(TestChannel.of(CHANNEL, List.of(local), List.of(org)));
+    assertRejected("a removed orderer organization", listed, node.validates(orderer.identity()));
+  }
+
   /** The policies allow any certificate, so only the channel's own MSPs keep a signer out. */
   @Test
   void eachChannelHasItsOwnMsps() {

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@link CryptoContract} instead.
  *
  * <p>A test is skipped if it needs an input that your subclass does not supply, or a {@link
- * LedgerCrypto} that the adapter does not have. The message names the method that has returned
- * empty.
+ * LedgerCrypto} that the adapter does not have. So is a test that only a full node needs. The
+ * message names the method that has returned empty.
  */
 @ExtendWith({DisplayNameInFailure.class, FailFast.class})
 public abstract class MessageCryptoServiceContract {
@@ -160,6 +160,7 @@ public abstract class MessageCryptoServiceContract {
   @Test
   @DisplayName("untrusted and revoked identities have PKI-IDs")
   void aPkiIdNeedsNoTrust() {
+    var _ = ledger(); // Skips the test, because only a full node calls pkiIdOf.
     World world = world();
     assertThat(world.own().pkiIdOf(world.strange())).get().matches(PkiId::isWellFormed, "32 bytes");
     assertThat(world.own().pkiIdOf(world.revoked())).get().matches(PkiId::isWellFormed, "32 bytes");
@@ -195,10 +196,12 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
-  @DisplayName("a revoked identity is rejected as REVOKED_IDENTITY")
+  @DisplayName("a revoked identity is rejected, by a full node as REVOKED_IDENTITY")
   void aRevokedIdentityIsRefusedAsRevoked() {
-    World world = world();
-    assertThat(rejection(world.own(), world.revoked())).isEqualTo(Rejection.REVOKED_IDENTITY);
+    Rejection reason = rejection(world().own(), world().revoked());
+    if (world().own().ledgerCrypto().isPresent()) {
+      assertThat(reason).isEqualTo(Rejection.REVOKED_IDENTITY);
+    }
   }
 
   @Test
@@ -336,8 +339,8 @@ public abstract class MessageCryptoServiceContract {
                     own.verifyByChannel(CHANNEL, each.signer(), each.signature(), each.data())))
         .as("verifyByChannel() for a valid and a revoked member")
         .containsExactly(true, false);
-    ledger()
-        .signers(CHANNEL, List.of(valid, signed.get()))
+    own.ledgerCrypto()
+        .flatMap(ledger -> ledger.signers(CHANNEL, List.of(valid, signed.get())))
         .ifPresent(signers ->
             assertThat(signers.count()).as("signers() for a valid and a revoked member").isOne());
   }
