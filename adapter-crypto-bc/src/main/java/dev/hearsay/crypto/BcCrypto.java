@@ -12,6 +12,7 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
@@ -94,10 +95,10 @@ public record BcCrypto(
                     org.folder(), MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
 
-    return of(
-        self,
-        new TrustRegistry(own, direct, provider, settings.maxCachedMembers()),
-        /* earlierCa= */ null);
+    PeerIdentity identity = self.identity().identity();
+    int cached = settings.maxCachedMembers();
+    var trust = new TrustRegistry(own, direct, provider, cached, identity, /* isFromPem= */ false);
+    return of(self, trust, /* earlierCa= */ null);
   }
 
   /**
@@ -148,10 +149,11 @@ public record BcCrypto(
       String mspId, Path certificate, Path key, Path caBundle, InstantSource clock) {
     SignatureProvider fabric = SignatureProvider.select(ProviderPreference.AUTO);
     PemIdentity own = PemIdentity.read(mspId, certificate, key, caBundle, fabric.withRsa(), clock);
-    return of(
-        own.self(),
-        new TrustRegistry(own, fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS),
-        own.earlierCa());
+    PeerIdentity identity = own.self().identity().identity();
+    int cached = CryptoSettings.DEFAULT_CACHED_MEMBERS;
+    var trust =
+        new TrustRegistry(own.msp(), List.of(), fabric, cached, identity, /* isFromPem= */ true);
+    return of(own.self(), trust, own.earlierCa());
   }
 
   private static BcCrypto of(

@@ -7,7 +7,6 @@ import dev.hearsay.crypto.msp.MspValidation;
 import dev.hearsay.crypto.msp.MspValidation.Rejected;
 import dev.hearsay.crypto.msp.MspValidation.Step;
 import dev.hearsay.crypto.msp.ParsedIdentity;
-import dev.hearsay.crypto.msp.PemIdentity;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -50,8 +49,11 @@ public final class TrustRegistry implements ChannelConfigurations {
       new Rejected(
           Step.DESERIALIZATION, Rejection.FOREIGN_IDENTITY, "its organization is not trusted");
 
-  /** The node's identity if it comes from PEM files, whose rules are laxer than a channel's. */
-  private final @Nullable PeerIdentity pemIdentity;
+  /** The node's identity, or null if the registry only validates others. */
+  private final @Nullable PeerIdentity self;
+
+  /** Whether the node's identity comes from PEM files, whose rules are laxer than a channel's. */
+  private final boolean isFromPem;
 
   private final OrgId localOrg;
   private final MspManager localMsps;
@@ -68,24 +70,17 @@ public final class TrustRegistry implements ChannelConfigurations {
    * @param direct the organizations that are trusted without a channel
    * @param maxCachedMembers the size of the member cache of each channel, and of the caches for
    *     {@code localMsps} and {@code direct}
+   * @param self the node's identity, which is checked against each channel
    */
   TrustRegistry(
-      Msp localMsps, Collection<Msp> direct, SignatureProvider provider, int maxCachedMembers) {
-    this(localMsps, direct, provider, maxCachedMembers, /* pemIdentity= */ null);
-  }
-
-  /** Creates a registry for a node with PEM files. */
-  TrustRegistry(PemIdentity own, SignatureProvider provider, int maxCachedMembers) {
-    this(own.msp(), List.of(), provider, maxCachedMembers, own.self().identity().identity());
-  }
-
-  private TrustRegistry(
       Msp localMsps,
       Collection<Msp> direct,
       SignatureProvider provider,
       int maxCachedMembers,
-      @Nullable PeerIdentity pemIdentity) {
-    this.pemIdentity = pemIdentity;
+      @Nullable PeerIdentity self,
+      boolean isFromPem) {
+    this.self = self;
+    this.isFromPem = isFromPem;
     this.localOrg = localMsps.org();
     this.localMsps = new MspManager(List.of(localMsps), maxCachedMembers);
     this.direct = new MspManager(direct, maxCachedMembers);
@@ -98,23 +93,51 @@ public final class TrustRegistry implements ChannelConfigurations {
     return pool.hash();
   }
 
-  /** {@inheritDoc} Each organization's MSP must be a serialized {@code MSPConfig}. */
+  /**
+   * {@inheritDoc} Each organization's MSP must be a serialized {@code MSPConfig}.
+   *
+   * @throws IllegalArgumentException also if a channel's first configuration proves that the node
+   *     has the wrong MSP ID. An update takes effect whatever it means for the node
+   */
   @Override
   public void accept(ChannelConfig config) {
     ChannelMspManager manager = managerOf(config);
+    Optional<ParsedIdentity> own = Optional.ofNullable(self).flatMap(ParsedIdentity::parse);
+    if (own.isPresent() && channel(config.channel()).isEmpty()) {
+      refuseWrongMspId(own.get(), manager.msps());
+    }
     List<Msp> unchanged =
         channel(config.channel()).stream().flatMap(old -> old.msps().all()).toList();
     update(updated -> updated.put(config.channel(), manager));
     CrlWarnings.ofChannel(
             config.channel(), manager.msps().all().filter(msp -> !unchanged.contains(msp)))
         .forEach(line -> LOG.warn("check the CRL in {}", line));
-    Optional<ParsedIdentity> own = Optional.ofNullable(pemIdentity).flatMap(ParsedIdentity::parse);
-    if (own.isPresent() && manager.msps().validate(own.get()) instanceof Rejected rejected) {
+    if (isFromPem
+        && own.isPresent()
+        && manager.msps().validate(own.get()) instanceof Rejected rejected) {
       LOG.warn(
           "channel {} refuses this node's certificate: {}; use an EC certificate from a CA in the"
               + " channel's configuration",
           config.channel(),
           rejected.detail());
+    }
+  }
+
+  /**
+   * Throws if the channel has the node's organization with other CAs, and another organization
+   * accepts the node's certificate. An organization that the channel lacks may still be added.
+   */
+  private static void refuseWrongMspId(ParsedIdentity own, MspManager msps) {
+    if (msps.knows(own.org())
+        && msps.validate(own) instanceof Rejected rejected
+        && rejected.reason() == Rejection.FOREIGN_IDENTITY) {
+      for (OrgId org : msps.all().map(Msp::org).toList()) {
+        if (msps.member(ParsedIdentity.of(org, own.idBytes())).isPresent()) {
+          throw new IllegalArgumentException(
+              "this node's certificate belongs to %1$s, but its MSP ID is %2$s; use the MSP ID %1$s, or keys of %2$s"
+                  .formatted(org, own.org()));
+        }
+      }
     }
   }
 

@@ -56,7 +56,9 @@ final class ChannelPoliciesTest {
   private final SigningIdentity orderer = ordering.signer("orderer0", Role.ORDERER);
   private final Block.Builder block =
       TestBlocks.unsigned(1, List.of(TestBlocks.transaction(CHANNEL, TestBlocks.TRANSACTION)));
-  private final TrustRegistry trust = new TrustRegistry(own.msp(), List.of(), Providers.AUTO, 100);
+  private final TrustRegistry trust =
+      new TrustRegistry(
+          own.msp(), List.of(), Providers.AUTO, 100, /* self= */ null, /* isFromPem= */ false);
   private final MessageCryptoService service = new BcMessageCryptoService(self, trust);
 
   // ---- readers

@@ -72,7 +72,9 @@ class ConfigValidatorTest {
   /** A valid configuration, in which the first organization has added an anchor peer. */
   private static final ConfigEnvelope ANCHORED = after(GENESIS, anchor(7051), ADMIN1);
 
-  private final TrustRegistry trust = new TrustRegistry(ORG1.msp(), List.of(), Providers.AUTO, 100);
+  private final TrustRegistry trust =
+      new TrustRegistry(
+          ORG1.msp(), List.of(), Providers.AUTO, 100, /* self= */ null, /* isFromPem= */ false);
   private final BcMessageCryptoService crypto =
       new BcMessageCryptoService(ORG1.signer("peer0", Role.PEER), trust);
   private final ConfigValidator validator = new ConfigValidator(crypto);

@@ -46,7 +46,9 @@ final class FabricCryptoVectorsTest {
 
   private static TrustRegistry trust() {
     Msp own = Msp.of(FabricCryptoVectors.msp("Org1MSP"), Providers.AUTO);
-    TrustRegistry trust = new TrustRegistry(own, List.of(), Providers.AUTO, 100);
+    TrustRegistry trust =
+        new TrustRegistry(
+            own, List.of(), Providers.AUTO, 100, /* self= */ null, /* isFromPem= */ false);
     Bytes genesis = FabricCryptoVectors.entry("blocks").list("real").getFirst().base64("block");
     trust.accept(ConfigBlocks.read(genesis).orElseThrow());
     return trust;

@@ -84,7 +84,12 @@ final class SharedMspsTest {
 
   private TrustRegistry registry(int maxCachedMembers) {
     return new TrustRegistry(
-        own.msp(), List.of(), Providers.AUTO.with(algorithm), maxCachedMembers);
+        own.msp(),
+        List.of(),
+        Providers.AUTO.with(algorithm),
+        maxCachedMembers,
+        /* self= */ null,
+        /* isFromPem= */ false);
   }
 
   private static ChannelId channel(int number) {

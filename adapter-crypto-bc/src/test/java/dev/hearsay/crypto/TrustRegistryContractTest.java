@@ -30,6 +30,7 @@ final class TrustRegistryContractTest extends ChannelConfigurationsContract {
   }
 
   private static TrustRegistry registry(TestOrg org) {
-    return new TrustRegistry(org.msp(), List.of(), Providers.AUTO, 10);
+    return new TrustRegistry(
+        org.msp(), List.of(), Providers.AUTO, 10, /* self= */ null, /* isFromPem= */ false);
   }
 }

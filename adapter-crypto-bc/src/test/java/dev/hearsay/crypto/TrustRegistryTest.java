@@ -44,7 +44,8 @@ final class TrustRegistryTest {
   private final SigningIdentity foreign = org2.signer("peer0", Role.PEER);
 
   private static TrustRegistry registry(Msp own, List<Msp> direct) {
-    return new TrustRegistry(own, direct, Providers.AUTO, 10);
+    return new TrustRegistry(
+        own, direct, Providers.AUTO, 10, /* self= */ null, /* isFromPem= */ false);
   }
 
   private static ChannelConfig config(
@@ -137,6 +138,36 @@ final class TrustRegistryTest {
     assertThat(rejection(otherPeer.identity().identity())).contains(Rejection.FOREIGN_IDENTITY);
     trust.accept(config(CHANNEL, List.of(renewed.inChannel()), List.of()));
     assertThat(rejection(otherPeer.identity().identity())).isEmpty();
+  }
+
+  /** Returns the registry of a node that has a certificate of Org1, but calls it Org2MSP. */
+  private TrustRegistry mislabeled() {
+    PeerIdentity self = ParsedIdentity.of(org2.org(), org1.peer("peer0").idBytes()).identity();
+    return new TrustRegistry(
+        org2.msp(), List.of(), Providers.AUTO, 10, self, /* isFromPem= */ false);
+  }
+
+  @Test
+  void onlyAFirstConfigurationIsRefusedForProvingTheMspIdWrong() {
+    TrustRegistry registry = mislabeled();
+    ChannelConfig proof = config(CHANNEL, List.of(org1.inChannel(), org2.inChannel()), List.of());
+
+    assertThatThrownBy(() -> registry.accept(proof)).hasMessageContaining("use the MSP ID Org1MSP");
+    assertThat(registry.channel(CHANNEL)).isEmpty();
+
+    registry.accept(config(CHANNEL, List.of(org2.inChannel()), List.of()));
+    registry.accept(proof);
+    assertThat(registry.orgOf(org1.peer("peer1").identity())).contains(org1.org());
+  }
+
+  /** Organizations may share a CA, so the certificate's issuer alone proves nothing. */
+  @Test
+  void organizationThatAChannelLacksMayStillBeAdded() {
+    TrustRegistry registry = mislabeled();
+
+    registry.accept(config(CHANNEL, List.of(org1.inChannel()), List.of()));
+
+    assertThat(registry.channel(CHANNEL)).isPresent();
   }
 
   @Test

@@ -50,6 +50,7 @@ public final class PrivateDataModule extends AbstractModule {
   Handlers handlers(
       MessageCryptoService crypto, Provider<TransientStore> stores, PrivateDataFormat format) {
     return node ->
-        PrivateDataHandler.start(node, crypto, Injectors.provide(stores), format, maxBlockRetention);
+        PrivateDataHandler.start(
+            node, crypto, Injectors.provide(stores), format, maxBlockRetention);
   }
 }

@@ -429,7 +429,8 @@ final class NodeComponents {
     ValidatedIdentity self = ports.crypto().self();
     if (ports.advisor().orgOf(self.identity()).isEmpty()) {
       throw new IllegalArgumentException(
-          "this node's own organization is not trusted: check the MSP directory");
+          "this node's own organization is not trusted: the SecurityAdvisor does not know the identity of the MessageCryptoService; replace the whole CryptoAdapter instead of one port, or make orgOf return %s"
+              .formatted(self.org()));
     }
     return self.org();
   }

@@ -124,7 +124,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   /** Returns a one-line reason if a configuration omits the local organization. */
   public Optional<String> validateMembership(ChannelConfig config) {
     OrgId own = node.self().org();
-    return Optional.of(own + " is not among its application organizations")
+    String fix = "; check the node's MSP ID, or use a configuration that lists it";
+    return Optional.of(own + " is not among its application organizations" + fix)
         .filter(_ -> !config.hasMember(own));
   }
 

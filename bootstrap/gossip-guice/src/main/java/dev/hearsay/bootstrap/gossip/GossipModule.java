@@ -45,11 +45,11 @@ import org.jspecify.annotations.Nullable;
  * GossipService}.
  *
  * <p>To replace an adapter, bind {@link TransportAdapter} or {@link CryptoAdapter} in an override,
- * and pass it to {@link #start} or {@code Modules.override}. The replaced adapter is never created. The new adapter can inject {@link
- * ConfiguredNode} for the node's files and listen address. To add behavior to whichever adapter is
- * bound, call {@link #wrap}. A binding of a single port can also inject {@link GrpcComm}, {@link
- * BcCrypto} or {@link PrometheusGossipMetrics}, but the node does not start if that would bring
- * back a replaced adapter.
+ * and pass it to {@link #start} or {@code Modules.override}. The replaced adapter is never created.
+ * The new adapter can inject {@link ConfiguredNode} for the node's files and listen address. To add
+ * behavior to whichever adapter is bound, call {@link #wrap}. A binding of a single port can also
+ * inject {@link GrpcComm}, {@link BcCrypto} or {@link PrometheusGossipMetrics}, but the node does
+ * not start if that would bring back a replaced adapter.
  *
  * <p>These bindings can be overridden too: {@link NodeSettings}, {@link CryptoSettings}, {@link
  * TlsCredentials}, {@link TransportSecurity}, {@link Listen}, {@link GrpcSettings}, {@link

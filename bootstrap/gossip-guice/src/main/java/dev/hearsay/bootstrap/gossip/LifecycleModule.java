@@ -16,7 +16,7 @@ import dev.hearsay.domain.InternalApi;
 public final class LifecycleModule extends AbstractModule {
   /** Guice creates a binding eagerly only if its scope is {@link Scopes#SINGLETON} itself. */
   @SuppressWarnings("UnnecessaryMethodReference")
-  static final Scope LAZY_SINGLETON = Scopes.SINGLETON::scope;
+  private static final Scope LAZY_SINGLETON = Scopes.SINGLETON::scope;
 
   @Override
   protected void configure() {

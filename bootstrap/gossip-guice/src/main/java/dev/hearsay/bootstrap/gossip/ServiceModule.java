@@ -47,11 +47,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>An application that has its own injector installs both modules instead. Each injector has one
- * node, which starts when {@link GossipService} is first injected. To add behavior to an
- * adapter, call {@link #wrap}. To replace a single port, bind the port with {@code
- * Modules.override}. An override of {@link GossipMetrics} replaces all listeners. An adapter that
- * calls the node must inject a {@code Provider<GossipService>}. At startup, the node logs the class
- * behind each port.
+ * node, which starts when {@link GossipService} is first injected. To add behavior to an adapter,
+ * call {@link #wrap}. To replace a single port, bind the port with {@code Modules.override}. An
+ * override of {@link GossipMetrics} replaces all listeners. An adapter that calls the node must
+ * inject a {@code Provider<GossipService>}. At startup, the node logs the class behind each port.
  *
  * <p>Closing the node, or a failed start, closes the transport and the threads that the module has
  * created. Nothing else that the application binds is closed, so nodes can share a {@link

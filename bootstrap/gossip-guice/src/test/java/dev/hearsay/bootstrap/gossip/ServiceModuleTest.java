@@ -67,6 +67,7 @@ class ServiceModuleTest {
   void missingAdaptersAreNamed() {
     assertThatExceptionOfType(CreationException.class)
         .isThrownBy(() -> Guice.createInjector(new ServiceModule("a:1")))
-        .withMessageContainingAll("type TransportAdapter", "type CryptoAdapter");
+        .withMessageContainingAll("no TransportAdapter is bound", "no CryptoAdapter is bound")
+        .withMessageNotContaining("@Inject");
   }
 }

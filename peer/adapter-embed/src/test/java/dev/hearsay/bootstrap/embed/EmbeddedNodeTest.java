@@ -514,6 +514,17 @@ class EmbeddedNodeTest {
         network.first().channel(genesis), "Org1MSP is not a member of channel 'foreign'");
   }
 
+  @Test
+  void mspIdOfAnotherOrganizationInTheChannelIsAConfigurationException() {
+    SampleNetwork keys = new SampleNetwork(folder);
+    Path genesis = keys.genesis("both", keys.firstOrgInChannel(), keys.secondOrgInChannel());
+    Path directory = keys.peer(0).mspFolder().resolveSibling("");
+
+    assertCannotJoin(
+        EmbeddedNode.member("Org2MSP", directory).endpoint("localhost:0").channel(genesis),
+        "use the MSP ID Org1MSP");
+  }
+
   private static void assertCannotJoin(NodeBuilder builder, String text) {
     assertStartFails(builder, ConfigurationException.class, text);
   }

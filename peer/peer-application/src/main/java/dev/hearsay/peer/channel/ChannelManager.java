@@ -163,7 +163,7 @@ public final class ChannelManager implements AutoCloseable {
       boolean mayBeAdded = canFetchFromOutside && committer.hasOrderers();
       if (!mayBeAdded && !wasRemoved) {
         throw new SetupException(
-            "%s: %s is not a member of channel '%s'; use a newer configuration block, or start the node without this channel"
+            "%s: %s is not a member of channel '%s'; check the MSP ID, use a newer configuration block, or start the node without this channel"
                 .formatted(start.source(), org, start.channel()));
       }
       if (wasRemoved) {
