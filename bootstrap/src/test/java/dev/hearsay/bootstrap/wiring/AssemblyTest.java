@@ -206,7 +206,7 @@ class AssemblyTest {
   void missingTransportIsRejected() {
     assertThatExceptionOfType(CreationException.class)
         .isThrownBy(() -> assemble(List.of(new Keyless())))
-        .withMessageContaining(TransportAdapter.class.getName());
+        .withMessageContaining("no TransportAdapter is bound");
   }
 
   @Test
