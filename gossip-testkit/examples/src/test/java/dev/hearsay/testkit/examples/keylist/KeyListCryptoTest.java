@@ -83,8 +83,8 @@ final class KeyListCryptoTest {
   @Nested
   class Service extends MessageCryptoServiceContract {
     @Override
-    protected World world() {
-      return new World(
+    protected MessageCryptoServiceContract.World world() {
+      return new MessageCryptoServiceContract.World(
           crypto,
           joined(colleague, shop),
           joined(other, bank),
@@ -125,8 +125,8 @@ final class KeyListCryptoTest {
   @Nested
   class Advisor extends SecurityAdvisorContract {
     @Override
-    protected World world() {
-      return new World(
+    protected SecurityAdvisorContract.World world() {
+      return new SecurityAdvisorContract.World(
           crypto,
           shop.org(),
           own.identity(),
@@ -140,7 +140,7 @@ final class KeyListCryptoTest {
   @Nested
   class Channels extends ChannelConfigurationsContract {
     @Override
-    protected World world() {
+    protected ChannelConfigurationsContract.World world() {
       KeyListCrypto node = own.alone();
       List<Organization> unusable =
           List.of(
@@ -149,7 +149,8 @@ final class KeyListCryptoTest {
               organization("bank", "bank AAAA " + Instant.MAX),
               organization("bank", "bank !!!! " + Instant.MAX),
               organization("bank", other.line() + "later"));
-      return new World(node, node, shop, bank, other.alone(), unusable);
+      return new ChannelConfigurationsContract.World(
+          node, node, shop, bank, other.alone(), unusable);
     }
   }
 
