@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package example;
 
-import com.google.inject.Guice;
 import com.google.inject.Module;
-import com.google.inject.util.Modules;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
@@ -23,9 +21,7 @@ public class TwoOrganizations {
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   static GossipService start(GossipModule module, Module... overrides) {
-    module.settings(NodeSettings.defaults().faster(5));
-    var injector = Guice.createInjector(Modules.override(module).with(overrides));
-    return injector.getInstance(GossipService.class);
+    return module.settings(NodeSettings.defaults().faster(5)).start(overrides);
   }
 
   public static void main(String[] args) throws Exception {

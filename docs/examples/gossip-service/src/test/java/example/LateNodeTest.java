@@ -3,7 +3,6 @@ package example;
 
 import static org.awaitility.Awaitility.await;
 
-import com.google.inject.Guice;
 import com.google.inject.Module;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
@@ -40,7 +39,7 @@ class LateNodeTest {
         };
     var service = new ServiceModule(endpoint.text()).bootstrap("a:7051", "b:7051");
     service.settings(NodeSettings.defaults().faster(10));
-    return Guice.createInjector(service, adapters).getInstance(GossipService.class);
+    return service.start(adapters);
   }
 
   @Test
