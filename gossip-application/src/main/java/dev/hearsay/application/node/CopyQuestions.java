@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.channel.ChannelMac;
@@ -14,6 +13,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;

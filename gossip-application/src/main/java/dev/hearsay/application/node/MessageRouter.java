@@ -40,7 +40,8 @@ final class MessageRouter implements ConnectionListener {
 
   private void routeInTopic(TopicMessage.Received received, Now now) {
     if (received.message().data().length() > TopicMessage.MAX_BYTES) {
-      components.topicReceiver.reject(received, Rejection.OVERSIZED_MESSAGE, "it is too large", now);
+      components.topicReceiver.reject(
+          received, Rejection.OVERSIZED_MESSAGE, "it is too large", now);
     } else if (received.message().kind() == TopicMessage.Kind.ANSWER) {
       components.topicSender.answered(received, now);
     } else {

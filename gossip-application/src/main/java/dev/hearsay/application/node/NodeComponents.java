@@ -175,7 +175,13 @@ final class NodeComponents {
             identities, revalidations, verifications, blockVerifications, connections, rejections);
     topicSender =
         new TopicSender(
-            connections, channels, discovery, identities, acknowledgedSends::newToken, timers, outputs);
+            connections,
+            channels,
+            discovery,
+            identities,
+            acknowledgedSends::newToken,
+            timers,
+            outputs);
     Load unhandled = settings.service().unreadMessages();
     topicReceiver =
         new TopicReceiver(ownOrg, unhandled, connections, channels, discovery, rejections, outputs);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ReceivedMessage;
 
 /**
@@ -41,7 +41,8 @@ public sealed interface Output {
   record Lagging(long subscription) implements Output {}
 
   /** An event or a question from a member of a topic. Each one needs a {@code Handled} command. */
-  record ToTopic(long subscription, ValidatedIdentity from, TopicMessage message) implements Output {}
+  record ToTopic(long subscription, ValidatedIdentity from, TopicMessage message)
+      implements Output {}
 
   /** An unverified message for a pass-through subscriber. */
   record PassedThrough(long subscription, ReceivedMessage message) implements Output {}

@@ -67,7 +67,8 @@ public record TopicMessage(Kind kind, Name topic, Bytes data) {
   GossipMessage write(long nonce, long token) {
     String channel = topic.channel().name().toUtf8();
     var payload =
-        new Content.PrivatePayload(kind.collection, topic.text(), channel, data, token, Bytes.EMPTY);
+        new Content.PrivatePayload(
+            kind.collection, topic.text(), channel, data, token, Bytes.EMPTY);
     return GossipMessage.of(nonce, new Content.PrivateDataMessage(payload));
   }
 }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.application.node.TopicMessage.Kind;
-import java.util.SequencedSet;
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.TopicMessage.Kind;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.connection.Connections;
@@ -26,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -166,7 +166,9 @@ final class TopicSender {
     List<NetworkMember> candidates =
         channel.isNone()
             ? members.alive()
-            : channels.view(channel).orElseThrow().peers().stream().map(ChannelPeer::member).toList();
+            : channels.view(channel).orElseThrow().peers().stream()
+                .map(ChannelPeer::member)
+                .toList();
     Map<ValidatedIdentity, PeerAddress> targets = new LinkedHashMap<>();
     for (NetworkMember candidate : candidates) {
       PkiId id = candidate.pkiId();

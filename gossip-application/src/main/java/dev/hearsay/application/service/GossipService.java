@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import java.util.function.BiFunction;
-import java.util.function.BiConsumer;
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /**
  * The API through which an application uses a running gossip node. Thread-safe.

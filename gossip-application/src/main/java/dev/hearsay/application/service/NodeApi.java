@@ -2,11 +2,6 @@
 
 package dev.hearsay.application.service;
 
-import java.util.function.BiFunction;
-import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
-import java.util.Set;
-import dev.hearsay.application.node.TopicMessage;
 import dev.hearsay.application.log.DeliverCallLog;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
@@ -17,6 +12,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.application.node.TopicMessage;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
@@ -46,12 +42,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

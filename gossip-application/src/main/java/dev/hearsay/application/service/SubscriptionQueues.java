@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.node.TopicMessage;
 import dev.hearsay.application.base.ReorderBuffer;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.node.TopicMessage;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.event.GossipEvent;

@@ -130,7 +130,8 @@ final class TopicsTest {
     }
 
     TopicReport report(SimulatedNode from, long ticket, Duration limit) {
-      assertThat(simulation.runUntil(() -> from.replies().to(ticket).isPresent(), limit)).isPresent();
+      assertThat(simulation.runUntil(() -> from.replies().to(ticket).isPresent(), limit))
+          .isPresent();
       return ((Reply.Reported) from.replies().to(ticket).orElseThrow()).report();
     }
 
@@ -138,7 +139,9 @@ final class TopicsTest {
       return report(from, send(from, topic, kind, TEXT, TIMEOUT), MOMENT);
     }
 
-    /** Sends as fast as {@code Topic} allows, and returns the tickets once the last call is made. */
+    /**
+     * Sends as fast as {@code Topic} allows, and returns the tickets once the last call is made.
+     */
     List<Long> burst(Kind kind, int count, int bytes) {
       List<Long> tickets = new ArrayList<>();
       List<Long> incomplete = new ArrayList<>();
@@ -251,7 +254,10 @@ final class TopicsTest {
 
     net.foreigner.command(
         new Command.Send(
-            ChannelId.NONE, net.simulation.unsigned(message).envelope(), Lane.BLOCKS, List.of(target)));
+            ChannelId.NONE,
+            net.simulation.unsigned(message).envelope(),
+            Lane.BLOCKS,
+            List.of(target)));
     net.simulation.run(MOMENT);
 
     assertThat(handler.handled).isEmpty();
@@ -292,7 +298,8 @@ final class TopicsTest {
     net.revokeThird();
 
     assertThat(net.report(net.third, question, LONG).answers()).isEmpty();
-    assertThat(net.report(net.sender, last, LONG).failures()).containsOnlyKeys(net.third.identity());
+    assertThat(net.report(net.sender, last, LONG).failures())
+        .containsOnlyKeys(net.third.identity());
     assertThat(net.recipientsOfPrivateData).doesNotContain("third");
   }
 

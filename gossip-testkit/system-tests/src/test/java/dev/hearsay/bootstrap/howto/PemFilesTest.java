@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.howto;
 
-import dev.hearsay.application.service.Topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +12,7 @@ import com.google.inject.util.Modules;
 import dev.hearsay.application.node.TopicReport;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.Topic;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.crypto.BcCrypto;

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.howto;
 
-import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.application.service.ChannelLog;
-import dev.hearsay.ledger.DiskStore;
-import dev.hearsay.crypto.generate.ExampleChannel;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,11 +10,14 @@ import com.google.inject.Module;
 import com.google.inject.multibindings.Multibinder;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.ChannelLog;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.gossip.GossipModule;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.ExampleChannel;
 import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -29,6 +27,7 @@ import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.ledger.DiskStore;
 import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.MetricsEndpointSettings;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -41,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,7 +103,8 @@ class UseTheServiceTest {
     List<Long> consumed = new CopyOnWriteArrayList<>();
     for (int run = 1; run <= 2; run++) {
       try (var store = DiskStore.open(data);
-          var node = new GossipModule("Org1MSP", network.peer("Org1MSP", 0), "localhost:0").start()) {
+          var node =
+              new GossipModule("Org1MSP", network.peer("Org1MSP", 0), "localhost:0").start()) {
         ChannelLog log = node.follow(channel.config(), store, (number, _) -> consumed.add(number));
         BlockMaker orderer = channel.orderer();
         store.read(log.height() - 1).ifPresent(orderer::after);

@@ -2,20 +2,20 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.application.service.Topic;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.TopicReport;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.Topic;
 import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Topics leave Fabric peers alone. */
