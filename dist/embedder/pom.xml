@@ -76,6 +76,7 @@
           <collectedProjects>
             <collectedProject>dist/embedder/versions/pom.xml</collectedProject>
             <collectedProject>dist/course/pom.xml</collectedProject>
+            <collectedProject>docs/examples/application-test/pom.xml</collectedProject>
             <collectedProject>docs/examples/embedded-node/pom.xml</collectedProject>
             <collectedProject>docs/examples/fabric-client-test/pom.xml</collectedProject>
             <collectedProject>docs/examples/gossip-service/pom.xml</collectedProject>

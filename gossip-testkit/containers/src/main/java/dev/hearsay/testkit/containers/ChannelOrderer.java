@@ -3,10 +3,10 @@
 package dev.hearsay.testkit.containers;
 
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.ExampleChannel;
+import dev.hearsay.crypto.generate.ExampleChannel.Ordering;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
-import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
-import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
@@ -15,11 +15,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.platform.FileNames;
-import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.config.GenesisBlocks;
-import dev.hearsay.wire.config.NewChannel;
-import dev.hearsay.wire.config.NewChannel.Orderer;
-import dev.hearsay.wire.config.NewChannel.Ordering;
 import dev.hearsay.wire.config.OrdererSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,9 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Creates the genesis block and all later blocks of a network's channel, signs them with the key
@@ -39,7 +34,6 @@ import java.util.Objects;
  */
 final class ChannelOrderer {
   private static final long GENESIS = 0;
-  private static final int NONCE_BYTES = 24;
 
   /**
    * Settings that make a Fabric orderer cut one block per transaction and become leader quickly.
@@ -51,60 +45,58 @@ final class ChannelOrderer {
   private final Path folder;
   private final Member orderer;
   private final BlockMaker blocks;
+  private final List<NodeAddresses> anchors;
+  private final Set<String> later;
+  private final ExampleChannel updates;
+  private long lastConfiguration = GENESIS;
   private long height;
 
   /**
    * Creates a channel, or reuses the existing channel if the directory already contains its blocks.
    *
    * @param anchors the nodes that start with the network
+   * @param later the organizations that the genesis block omits
+   * @param submit receives the request for each configuration update
    */
   ChannelOrderer(
       String name,
       Path folder,
       GeneratedNetwork keys,
       List<NodeAddresses> anchors,
-      SignatureAlgorithm algorithm) {
+      Set<String> later,
+      SignatureAlgorithm algorithm,
+      Consumer<Bytes> submit) {
     this.name = name;
     this.folder = folder;
+    this.anchors = anchors;
+    this.later = later;
     this.orderer = keys.ordererOrganizations().getFirst().nodes().getFirst();
     SignatureProvider signatures =
         SignatureProvider.select(ProviderPreference.AUTO).with(algorithm);
+    List<ChannelConfig.Organization> members =
+        keys.peerOrganizations().stream()
+            .filter(each -> !later.contains(each.plan().mspId()))
+            .map(each -> each.inChannel(anchorsOf(each.plan().mspId())))
+            .toList();
+    Endpoint endpoint = NodeAddresses.ORDERER.externalEndpoint();
+    Ordering ordering = new Ordering(endpoint, BLOCK_PER_TRANSACTION, signatures, submit);
+    updates = new ExampleChannel(ChannelId.of(name), keys, members, ordering);
     while (Files.exists(file(height))) {
       height++;
     }
     if (height == GENESIS) {
-      append(genesisBlock(keys, anchors, signatures.hash()));
+      append(updates.genesisBlock());
     }
-    Path member = Objects.requireNonNull(orderer.mspFolder().getParent());
+    Path member = orderer.directory();
     blocks = BlockMaker.open(NodeAddresses.ORDERER.mspId(), member, file(height - 1), signatures);
   }
 
-  private Bytes genesisBlock(
-      GeneratedNetwork keys, List<NodeAddresses> anchors, HashFunction hash) {
-    Organization orderers = keys.ordererOrganizations().getFirst();
-    Bytes certificate = read(orderer.tlsFolder().resolve("server.crt"));
-    NewChannel channel =
-        new NewChannel(
-            ChannelId.of(name),
-            ChannelOrganizations.requiredLevel(orderers.mspFolder()),
-            keys.peerOrganizations().stream().map(each -> inChannel(each, anchors)).toList(),
-            List.of(
-                new Ordering(
-                    inChannel(orderers, List.of()),
-                    List.of(new Orderer(NodeAddresses.ORDERER.externalEndpoint(), certificate)))));
-    return GenesisBlocks.write(
-        channel, BLOCK_PER_TRANSACTION, Instant.now(), randomBytes(NONCE_BYTES), hash);
-  }
-
-  private static ChannelConfig.Organization inChannel(
-      Organization organization, List<NodeAddresses> nodes) {
-    String mspId = organization.plan().mspId();
-    List<Endpoint> anchors =
-        nodes.stream()
-            .filter(node -> node.mspId().equals(mspId))
-            .map(NodeAddresses::externalEndpoint)
-            .toList();
-    return ChannelOrganizations.read(organization.mspFolder(), mspId, anchors);
+  /** Returns the external endpoints of an organization's planned nodes. */
+  List<Endpoint> anchorsOf(String mspId) {
+    return anchors.stream()
+        .filter(node -> node.mspId().equals(mspId))
+        .map(NodeAddresses::externalEndpoint)
+        .toList();
   }
 
   static Bytes randomBytes(int count) {
@@ -119,6 +111,26 @@ final class ChannelOrderer {
 
   Path genesisBlock() {
     return file(GENESIS);
+  }
+
+  /** See {@link HearsayNetwork#getJoinBlock}. */
+  Path joinBlock(String mspId) {
+    return file(later.contains(mspId) ? lastConfiguration : GENESIS);
+  }
+
+  Path ordererMsp() {
+    return orderer.mspFolder();
+  }
+
+  /** Returns the source of updates. It does not know the genesis block of an earlier run. */
+  ExampleChannel updates() {
+    return updates;
+  }
+
+  /** Creates the next block from a configuration update. */
+  void configure(Bytes update) {
+    lastConfiguration = height;
+    append(blocks.configuring(update).serialized());
   }
 
   /** Returns the certificate of the CA that issued the orderer's TLS certificate. */

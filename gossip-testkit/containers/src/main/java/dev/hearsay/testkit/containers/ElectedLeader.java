@@ -31,7 +31,7 @@ final class ElectedLeader {
    */
   static String await(RunningNetwork network, String mspId) {
     ElectedLeader election = new ElectedLeader(network, mspId);
-    if (network.nodes().stream().noneMatch(election::canKnowLeader)) {
+    if (network.admittedNodes().stream().noneMatch(election::canKnowLeader)) {
       throw new IllegalStateException(
           mspId + " has only stopped or isolated nodes, and leader() cannot ask your application");
     }
@@ -45,11 +45,11 @@ final class ElectedLeader {
 
   private boolean isDecided() {
     named =
-        network.nodes().stream()
+        network.admittedNodes().stream()
             .filter(this::canKnowLeader)
             .flatMap(node -> leaderKnownTo(node).stream())
             .map(network::find)
-            .filter(this::canFetch)
+            .filter(member -> network.isAdmitted(member) && canFetch(member))
             .collect(Collectors.toCollection(TreeSet::new));
     return named.size() == 1;
   }

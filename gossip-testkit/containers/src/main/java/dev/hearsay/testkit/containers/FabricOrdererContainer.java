@@ -4,7 +4,6 @@ package dev.hearsay.testkit.containers;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.wire.orderer.BroadcastResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,9 +11,6 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.awaitility.core.ConditionTimeoutException;
 import org.testcontainers.utility.DockerImageName;
 
@@ -144,17 +140,5 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
   public long height(String channel) throws IOException {
     String json = response(connect(ADMIN_PORT, CHANNELS + "/" + channel));
     return JSON.std.mapFrom(json).get("height") instanceof Number height ? height.longValue() : 0;
-  }
-
-  /** Returns empty, because orderers do not gossip. */
-  @Override
-  Optional<PkiId> pkiId() {
-    return Optional.empty();
-  }
-
-  /** Reports no difference, because orderers do not track membership. */
-  @Override
-  Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network) {
-    return Optional.empty();
   }
 }

@@ -112,7 +112,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     setup.setVariables(enrollment);
     enrollment.copy(setup.keys().mspFolder(), CONFIGURATION + "msp");
     enrollment.copy(setup.keys().tlsFolder(), CONFIGURATION + "tls");
-    enrollment.copy(setup.channel().genesisBlock(), fileOf(setup.channel().name()));
+    enrollment.copy(setup.channel().joinBlock(mspId()), fileOf(setup.channel().name()));
     channels.add(setup.channel().name());
   }
 

@@ -73,7 +73,8 @@ public final class HearsayImage {
 
   /**
    * Returns the name of an image like {@link #local()}, whose Java runtime has additional JDK
-   * modules for a plugin. Pass the name to {@link HearsayNetwork#HearsayNetwork(String)}.
+   * modules for a plugin or an {@link ApplicationContainer}. Pass the name to {@link
+   * HearsayNetwork#HearsayNetwork(String)}.
    *
    * @param modules the names of the modules, such as {@code java.sql}
    * @throws IllegalStateException if no container runtime is available or the image cannot be

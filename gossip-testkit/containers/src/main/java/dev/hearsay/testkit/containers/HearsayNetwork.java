@@ -104,9 +104,20 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
+   * Generates the keys of an organization that is not in the channel until you call {@link
+   * #addOrganization}. Add its members afterward, with {@link #newNode} or {@code newMember}.
+   */
+  public HearsayNetwork withLaterOrganization(String mspId) {
+    withOrganization(mspId, 0);
+    settings.laterOrganizations.add(mspId);
+    return this;
+  }
+
+  /**
    * Adds your own container to an organization. The container starts with the network and gets the
-   * organization's next node name. It can be a {@link FabricPeerContainer} or any other program, as
-   * described in {@link #newMember(String, GenericContainer)}.
+   * organization's next node name. It can be an {@link ApplicationContainer}, a {@link
+   * FabricPeerContainer} or any other program, as described in {@link #newMember(String,
+   * GenericContainer)}.
    */
   public HearsayNetwork withPeer(String mspId, GenericContainer<?> peer) {
     withOrganization(mspId, 0);
@@ -399,6 +410,17 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
+   * Returns the file with the block that an organization's new members join with, and that their
+   * containers get. For a {@linkplain #withLaterOrganization later organization}, it is the last
+   * configuration block that the network has created. It is the genesis block for other
+   * organizations, and if an orderer or your application creates the blocks.
+   */
+  public Path getJoinBlock(String mspId) {
+    running().names().requireOrganization(mspId);
+    return running().channel().joinBlock(mspId);
+  }
+
+  /**
    * Returns the Docker network that all containers share. On that network, each node is reachable
    * by its name, such as {@code peer0.org1}. You can call this method, and start other containers
    * on the Docker network, before this network starts.
@@ -449,13 +471,13 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   private Map<PkiId, String> namesByPkiId() {
     Map<PkiId, String> names = new HashMap<>();
     running()
-        .nodes()
+        .admittedNodes()
         .forEach(node -> node.pkiId().ifPresent(id -> names.put(id, node.getNodeName())));
     return names;
   }
 
   private List<NodeContainer<?>> runningNodes() {
-    return running().nodes().stream().filter(NodeContainer::takesPart).toList();
+    return running().admittedNodes().stream().filter(NodeContainer::takesPart).toList();
   }
 
   private Set<String> reachableFrom(NodeContainer<?> node) {
@@ -538,7 +560,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Waits until every running node has all published blocks. Fails in the same way as {@link
-   * #awaitMembership}.
+   * #awaitMembership}. If {@linkplain ApplicationContainer#asWriter your application is the
+   * writer}, only the blocks that one of the nodes already has count.
    */
   public void awaitBlocks() {
     long published = running().publisher().height();
@@ -554,17 +577,63 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Restores the network to a healthy state so that tests can share it. This method removes all
-   * partitions and delays, resumes or starts every node that is not running, and waits until all
-   * nodes have discovered each other and have all blocks. A node that joined after startup and was
-   * then stopped is not restarted.
+   * partitions and delays, resumes or starts every node and {@link ApplicationContainer} that is
+   * not running, and waits until all nodes have discovered each other and have all blocks. A node
+   * that joined after startup and was then stopped is not restarted. Changes to the channel are not
+   * undone.
    */
   public void recover() {
     heal();
     running().orderer().ifPresent(NodeContainer::recover);
-    running().nodes().forEach(NodeContainer::recover);
+    running().members().stream()
+        .filter(member -> running().isAdmitted(member.getNodeName()))
+        .forEach(NodeContainer::recover);
     awaitMembership();
     running().publisher().deliverMissingBlocks();
     awaitBlocks();
+  }
+
+  // ---- changing the channel
+  // ----------------------------------------------------------------------
+
+  /**
+   * Revokes a member's certificate with a configuration update, which all administrators sign. The
+   * update is published like any other block, with or without an orderer. The member keeps running,
+   * but {@code publish}, {@link #leader}, {@link #recover} and the {@code await} methods no longer
+   * use it, and no new member gets its name.
+   *
+   * <p>If {@linkplain ApplicationContainer#asWriter your application is the writer}, the network
+   * publishes nothing. Hand each update to the application, in order.
+   *
+   * @param member the member's name or endpoint, as in {@link #isolate}
+   * @return the update, which a writer passes to {@code BlockMaker.configuring}
+   * @throws IllegalArgumentException if the channel has no such member
+   * @throws IllegalStateException if the network is {@linkplain #withReuse reused}
+   */
+  public Bytes revoke(String member) {
+    return running().revoke(member);
+  }
+
+  /**
+   * Removes an organization from the channel, in the same way as {@link #revoke} removes a member.
+   *
+   * @throws IllegalArgumentException if the channel has no such organization, or no other one
+   */
+  public Bytes removeOrganization(String mspId) {
+    return running().publisher().publishUpdate(running().channel().updates().remove(mspId));
+  }
+
+  /**
+   * Adds a {@linkplain #withLaterOrganization later} or a removed organization to the channel,
+   * without any earlier revocations. The update is published or returned as in {@link #revoke}.
+   *
+   * @throws IllegalArgumentException if the network has no such organization, or the channel
+   *     already has it
+   * @throws IllegalStateException if a removed organization has nodes, and the network has no
+   *     orderer from which they could learn of the update
+   */
+  public Bytes addOrganization(String mspId) {
+    return running().addOrganization(mspId);
   }
 
   // ---- connections -----------------------------------------------------------------------------

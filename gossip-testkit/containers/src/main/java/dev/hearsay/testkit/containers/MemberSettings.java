@@ -19,7 +19,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The settings that a node on the test host needs in order to join a {@link HearsayNetwork}. They
@@ -65,7 +64,7 @@ public final class MemberSettings {
    * EmbeddedNode#member}.
    */
   public Path getFolder() {
-    return Objects.requireNonNull(setup.keys().mspFolder().getParent());
+    return setup.keys().directory();
   }
 
   /** Returns the endpoint at which other nodes reach this node, such as {@code peer3.org1:7057}. */

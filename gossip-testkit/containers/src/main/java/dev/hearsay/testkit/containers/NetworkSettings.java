@@ -27,6 +27,7 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  */
 final class NetworkSettings {
   final Set<String> organizations = new LinkedHashSet<>();
+  final Set<String> laterOrganizations = new LinkedHashSet<>();
   final List<Peer> peers = new ArrayList<>();
   final Map<String, Consumer<HearsayContainer>> changes = new LinkedHashMap<>();
   final List<Consumer<OutputFrame>> logConsumers = new ArrayList<>();
@@ -133,12 +134,19 @@ final class NetworkSettings {
    * Assigns names to the nodes.
    *
    * @throws IllegalArgumentException if a customization or a plugin refers to an unknown node
-   * @throws IllegalStateException if there is no organization
+   * @throws IllegalStateException if the channel starts without an organization, or a planned
+   *     node's organization is not in it
    */
   NodeNames names() {
     if (organizations.isEmpty()) {
       throw new IllegalStateException(
           "the network has no organization: call withOrganization(\"Org1MSP\", 3), for example");
+    }
+    if (laterOrganizations.containsAll(organizations)
+        || peers.stream().map(Peer::mspId).anyMatch(laterOrganizations::contains)) {
+      throw new IllegalStateException(
+          "the channel must start with other organizations than %s, whose members join after addOrganization"
+              .formatted(laterOrganizations));
     }
     NodeNames names = new NodeNames(organizations, peers.stream().map(Peer::mspId).toList());
     List<String> ours = new ArrayList<>();

@@ -41,9 +41,9 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   private static final int HTTP_TIMEOUT_MILLIS = 10_000;
   private static final int LAST_LINES = 20;
 
-  private final DockerImageName image;
   private final String serving;
   private final List<Integer> ownPorts;
+  private DockerImageName image;
   private String name = "the node";
   private String mspId = "";
   private @Nullable InspectContainerResponse afterRestart;
@@ -54,7 +54,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /**
    * Creates a node without starting it.
    *
-   * @param serving the text that the node logs when it starts serving
+   * @param serving the text that the node logs when it starts serving, or an empty string
    * @param ports the ports that this module connects to, in addition to the metrics port
    */
   NodeContainer(DockerImageName image, String serving, Integer... ports) {
@@ -64,8 +64,12 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     this.ownPorts = Stream.concat(Stream.of(METRICS_PORT), Stream.of(ports)).toList();
     setExposedPorts(List.of());
     waitingFor(
-        new ServingWaitStrategy(serving, ownPorts, this::listensOn)
-            .withStartupTimeout(NodeWait.TIMEOUT));
+        new ServingWaitStrategy(serving, _ -> closedPort()).withStartupTimeout(NodeWait.TIMEOUT));
+  }
+
+  final void useImage(DockerImageName other) {
+    image = other;
+    setDockerImageName(other.asCanonicalNameString());
   }
 
   /** Sets the node's name and organization within a network. */
@@ -108,6 +112,11 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /** Returns false for a port of this module that the test has disabled or moved. */
   boolean listensOn(int port) {
     return true;
+  }
+
+  /** Describes a port at which the test cannot reach the node yet. */
+  Optional<String> closedPort() {
+    return PublishedPorts.of(this).firstProblem(ownPorts, this::listensOn);
   }
 
   /** Copies a file into the container, even if its target is in a Fabric image's volume. */
@@ -205,7 +214,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /** Returns the node's last log lines, omitting the indented lines of stack traces. */
-  final String lastLines() {
+  String lastLines() {
     List<String> lines = getLogs().lines().filter(line -> !line.startsWith("\t")).toList();
     return String.join(
         System.lineSeparator(),
@@ -261,10 +270,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     NodeWait.until(
         List.of(this),
         _ ->
-            loggedStarts() > startsBefore
-                ? PublishedPorts.of(this)
-                    .firstProblem(ownPorts, this::listensOn)
-                    .map("is serving, but "::concat)
+            serving.isEmpty() || loggedStarts() > startsBefore
+                ? closedPort().map("is running, but "::concat)
                 : Optional.of("has not resumed serving"));
     afterRestart = getCurrentContainerInfo();
     running = true;
@@ -367,19 +374,24 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
    * Returns the PKI-ID that the node has or last had, or empty if the node has none or has never
    * reported one. A name would not do, because a crypto adapter does not have to provide names.
    */
-  abstract Optional<PkiId> pkiId();
+  Optional<PkiId> pkiId() {
+    return Optional.empty();
+  }
 
   /**
    * Compares the members that this node considers alive with the members it can reach, ignoring
-   * members outside the network. Returns empty if they match. Otherwise, returns a description of
-   * the difference, worded so that it can be appended to the node's name.
+   * members outside the network. Returns empty if they match, or if the node lists no members.
+   * Otherwise, returns a description of the difference, worded so that it can be appended to the
+   * node's name.
    *
    * @param reachable the names of the nodes that this node can reach
    * @param network the names of all nodes in the network, by PKI-ID
    * @throws IOException if the node does not respond
    */
-  abstract Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network)
-      throws IOException;
+  Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network)
+      throws IOException {
+    return Optional.empty();
+  }
 
   /**
    * Returns the name or endpoint of the member that this node considers its organization's leader

@@ -98,7 +98,7 @@ record NodeSetup(
   }
 
   /**
-   * Copies the keys and the genesis block to where Fabric programs expect them, and sets the
+   * Copies the keys and the join block to where Fabric programs expect them, and sets the
    * environment variables that point to the keys.
    */
   void copyFiles(Enrollment container) {
@@ -107,7 +107,7 @@ record NodeSetup(
     container.copy(keys.mspFolder(), FOLDER + "msp");
     container.copy(keys.tlsFolder(), FOLDER + "tls");
     container.copy(admin.mspFolder(), FOLDER + "admin/msp");
-    container.copy(channel.genesisBlock(), genesisBlockInContainer());
+    container.copy(channel.joinBlock(node.mspId()), genesisBlockInContainer());
     container.set("CORE_PEER_MSPCONFIGPATH", MSP);
     container.set("CORE_PEER_TLS_ENABLED", "true");
     container.set("CORE_PEER_TLS_CERT_FILE", FOLDER + "tls/server.crt");

@@ -71,6 +71,16 @@ final class PluginJars {
     return jars;
   }
 
+  /** Returns the test's class path, including the location of a class that is not on it. */
+  static List<Path> classPathOf(Class<?> type) {
+    String[] entries = System.getProperty("java.class.path").split(File.pathSeparator);
+    return Stream.concat(Stream.of(entries).map(Path::of), withRestOfSourceSet(locationOf(type)))
+        .map(entry -> entry.toAbsolutePath().normalize())
+        .filter(Files::exists)
+        .distinct()
+        .toList();
+  }
+
   /**
    * Returns the JAR or class directory that contains a class.
    *

@@ -34,6 +34,9 @@ final class Publisher {
   /** The organizations that did not get the last block because their nodes were isolated. */
   private final Set<String> cutOff = new HashSet<>();
 
+  /** The name of an application that creates the blocks. */
+  private @Nullable String writer;
+
   /** The orderer's height when it was last queried. */
   private long ordererHeight = 1;
 
@@ -55,6 +58,7 @@ final class Publisher {
 
   /** Publishes one block per payload to all organizations. */
   void publish(Iterable<Bytes> payloads) {
+    requireNoWriter();
     try {
       if (orderer != null) {
         for (Bytes payload : payloads) {
@@ -70,6 +74,48 @@ final class Publisher {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Leaves the creation of blocks to an application. */
+  void handOver(String application) {
+    if (orderer != null) {
+      throw new IllegalStateException(
+          application + " and the orderer cannot both create blocks: omit asWriter or withOrderer");
+    }
+    writer = application;
+  }
+
+  private void requireNoWriter() {
+    if (writer != null) {
+      throw new IllegalStateException(
+          "%s is the channel's writer, and other blocks would fork its chain: ask it to publish"
+              .formatted(writer));
+    }
+  }
+
+  /** Has the orderer apply an update request, or else checks that the update can be published. */
+  void submit(Bytes request) {
+    try {
+      if (orderer != null) {
+        ordererHeight = orderer.order(channel.name(), request);
+      } else if (writer == null) {
+        var _ = organizations();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Publishes a {@linkplain #submit submitted} update if the test acts as the orderer, and returns
+   * it.
+   */
+  Bytes publishUpdate(Bytes update) {
+    if (orderer == null && writer == null) {
+      channel.configure(update);
+      publish(List.of());
+    }
+    return update;
   }
 
   /** Returns the organizations that have Hearsay nodes. */
@@ -151,14 +197,12 @@ final class Publisher {
 
   /** Delivers any blocks that no node has because they were published while no node was running. */
   void deliverMissingBlocks() {
-    if (orderer != null || channel.height() == 1) {
+    if (orderer != null || writer != null || channel.height() == 1) {
       return;
     }
     try {
-      for (NodeContainer<?> node : nodes.get()) {
-        if (node.height(channel.name()) >= channel.height()) {
-          return;
-        }
+      if (highestOfNodes() >= channel.height()) {
+        return;
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -172,6 +216,7 @@ final class Publisher {
    * @throws IllegalStateException if the network has an orderer
    */
   void publish(Iterable<Bytes> payloads, List<HearsayContainer> through) {
+    requireNoWriter();
     if (orderer != null) {
       throw new IllegalStateException(
           "the nodes receive their blocks from the orderer: publish without specifying nodes");
@@ -190,13 +235,13 @@ final class Publisher {
 
   /**
    * Returns the number of blocks so far, including the genesis block and any blocks that contain
-   * transactions from other clients.
+   * transactions from other clients. Of a writer's blocks, only those that a node has are known.
    */
   long height() {
-    if (orderer == null) {
-      return channel.height();
-    }
     try {
+      if (orderer == null) {
+        return writer == null ? channel.height() : highestOfNodes();
+      }
       if (orderer.takesPart()) {
         ordererHeight = orderer.height(channel.name());
       }
@@ -204,5 +249,13 @@ final class Publisher {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private long highestOfNodes() throws IOException {
+    long highest = 0;
+    for (NodeContainer<?> node : nodes.get()) {
+      highest = Math.max(highest, node.takesPart() ? node.height(channel.name()) : 0);
+    }
+    return highest;
   }
 }

@@ -55,7 +55,9 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     withLabels(LABEL);
     withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
     waitingFor(
-        new ServingWaitStrategy(Relay.READY, getExposedPorts(), _ -> true)
+        new ServingWaitStrategy(
+                Relay.READY,
+                relay -> PublishedPorts.of(relay).firstProblem(getExposedPorts(), _ -> true))
             .withStartupTimeout(NodeWait.TIMEOUT));
   }
 

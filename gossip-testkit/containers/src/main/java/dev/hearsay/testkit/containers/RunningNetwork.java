@@ -2,10 +2,13 @@
 
 package dev.hearsay.testkit.containers;
 
+import static java.util.function.Predicate.not;
+
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.signature.Scheme;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import dev.hearsay.testkit.containers.relay.RelayControl;
@@ -14,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +59,8 @@ final class RunningNetwork implements AutoCloseable {
   /** The names of the Fabric peers, keyed by the address at which clients reach each peer. */
   private final Map<String, String> clientAddresses = new HashMap<>();
 
+  private final Set<NodeAddresses> revoked = new HashSet<>();
+
   private RunningNetwork(
       NetworkSettings settings, DockerImageName image, NetworkResources resources, Closer closer) {
     this.settings = settings;
@@ -72,8 +78,14 @@ final class RunningNetwork implements AutoCloseable {
     keys = NetworkKeys.in(resources.folder().resolve("keys"), names, algorithm, host);
     channel =
         new ChannelOrderer(
-            settings.channel, resources.folder(), keys.all(), names.planned(), algorithm);
-    publisher = new Publisher(channel, settings.orderer, this::nodes, this::isBlocked);
+            settings.channel,
+            resources.folder(),
+            keys.all(),
+            names.planned(),
+            settings.laterOrganizations,
+            algorithm,
+            this::submit);
+    publisher = new Publisher(channel, settings.orderer, this::admittedNodes, this::isBlocked);
     relay =
         closer.register(
             new RelayContainer(image, names.all(), resources.folder())
@@ -219,6 +231,21 @@ final class RunningNetwork implements AutoCloseable {
    * joined later and have not been stopped.
    */
   List<NodeContainer<?>> nodes() {
+    return members().stream().filter(not(ApplicationContainer.class::isInstance)).toList();
+  }
+
+  /** Returns the {@link #nodes} that are neither revoked nor in a removed organization. */
+  List<NodeContainer<?>> admittedNodes() {
+    return nodes().stream().filter(node -> isAdmitted(node.getNodeName())).toList();
+  }
+
+  boolean isAdmitted(String member) {
+    NodeAddresses name = names.addressesOf(member);
+    return !revoked.contains(name) && channel.updates().hasMember(name.mspId());
+  }
+
+  /** Returns the {@link #nodes} and the application containers. */
+  List<NodeContainer<?>> members() {
     List<NodeContainer<?>> nodes = new ArrayList<>();
     containers.forEach((name, container) -> {
       if (container instanceof NodeContainer<?> node
@@ -236,11 +263,41 @@ final class RunningNetwork implements AutoCloseable {
     return containers.get(name) instanceof NodeContainer<?> node ? node.takesPart() : isInUse(name);
   }
 
+  // ---- changing the channel
+
+  Bytes addOrganization(String mspId) {
+    boolean hasNodes = nodes().stream().anyMatch(node -> node.mspId().equals(mspId));
+    if (hasNodes && settings.orderer == null && !channel.updates().hasMember(mspId)) {
+      throw new IllegalStateException(
+          "only an orderer can bring the removed nodes of " + mspId + " back: call withOrderer");
+    }
+    String[] anchors = channel.anchorsOf(mspId).stream().map(Endpoint::text).toArray(String[]::new);
+    Bytes update = channel.updates().add(mspId, anchors);
+    revoked.removeIf(member -> member.mspId().equals(mspId));
+    return publisher.publishUpdate(update);
+  }
+
+  Bytes revoke(String member) {
+    NodeAddresses name = names.addressesOf(find(member));
+    int index = keys.organizationOf(name).nodes().indexOf(keys.of(name));
+    Bytes update = channel.updates().revoke(name.mspId(), index);
+    revoked.add(name);
+    return publisher.publishUpdate(update);
+  }
+
+  private void submit(Bytes request) {
+    if (settings.isReused()) {
+      throw new IllegalStateException(
+          "the next run would inherit a change to the channel: do not call withReuse(true)");
+    }
+    publisher.submit(request);
+  }
+
   // ---- joining
 
   /** Assigns a name to a node that is about to join. */
   NodeAddresses nextName(String mspId) {
-    NodeAddresses name = names.next(mspId, this::isInUse);
+    NodeAddresses name = names.next(mspId, each -> isInUse(each) || revoked.contains(each));
     containers.remove(name);
     Optional.ofNullable(outside.remove(name)).ifPresent(EmbeddedMember::close);
     return name;
@@ -283,6 +340,9 @@ final class RunningNetwork implements AutoCloseable {
   <C extends GenericContainer<?>> C add(NodeAddresses node, C container) {
     NodeSetup setup = setupOf(node);
     Enrollment enrollment = enroll(node, container);
+    if (container instanceof ApplicationContainer application) {
+      prepare(node, application);
+    }
     if (container instanceof NodeContainer<?> known) {
       known.named(node).join(setup, enrollment);
       // Podman copies the host's proxy settings into containers, but no proxy can reach the relay.
@@ -301,6 +361,18 @@ final class RunningNetwork implements AutoCloseable {
     return closer.register(container);
   }
 
+  /** The relay knows each port under a name of its own, so faults do not affect the port. */
+  private void prepare(NodeAddresses node, ApplicationContainer application) {
+    if (application.isWriter) {
+      publisher.handOver(node.name());
+    }
+    String prefix = node.name() + ":";
+    application.ports.forEach(port -> control.place(prefix + port, node.containerName(), port));
+    application.useImage(image);
+    application.connect(
+        port -> openTunnel(prefix + port), port -> control.isListening(prefix + port));
+  }
+
   private Enrollment enroll(NodeAddresses node, GenericContainer<?> container) {
     Enrollment enrollment = Enrollment.of(container, node, settings.network());
     Optional.ofNullable(settings.startupTimeout).ifPresent(enrollment::suggestStartupTimeout);
@@ -309,13 +381,19 @@ final class RunningNetwork implements AutoCloseable {
     return enrollment;
   }
 
+  private String openTunnel(String target) {
+    try {
+      ClientTunnel tunnel = ClientTunnel.open(control.address(), ClientTunnel.CLIENTS, target);
+      InetSocketAddress local = closer.register(tunnel).address();
+      return Endpoint.of(local.getAddress().getHostAddress(), local.getPort()).text();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot open a tunnel to " + target, e);
+    }
+  }
+
   private ClientAccess openToClients(NodeAddresses node) {
     try {
-      InetSocketAddress local =
-          closer
-              .register(ClientTunnel.open(control.address(), ClientTunnel.CLIENTS, node.name()))
-              .address();
-      String address = Endpoint.of(local.getAddress().getHostAddress(), local.getPort()).text();
+      String address = openTunnel(node.name());
       clientAddresses.put(address, node.name());
       return new ClientAccess(
           address, keys.of(node).tlsFolder().resolve("ca.crt"), keys.clientOf(node));

@@ -2,28 +2,27 @@
 
 package dev.hearsay.testkit.containers;
 
-import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.Optional;
+import java.util.function.Function;
 import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.ContainerState;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
 /**
- * Waits until a container has logged a given string, and its {@link PublishedPorts} accept
- * connections. Unlike the equivalent Testcontainers strategies, this one needs no shell in the
- * container, and fails as soon as the container's process exits.
+ * Waits until a container has logged a given string, and its ports accept connections. Unlike the
+ * equivalent Testcontainers strategies, this one needs no shell in the container, and fails as soon
+ * as the container's process exits.
  */
 final class ServingWaitStrategy extends AbstractWaitStrategy {
   private final String text;
-  private final List<Integer> ports;
-  private final IntPredicate isRequired;
+  private final Function<ContainerState, Optional<String>> closedPort;
 
   /** What the last check was still waiting for, or empty if the container is serving. */
   private volatile String missing = "";
 
-  ServingWaitStrategy(String text, List<Integer> ports, IntPredicate isRequired) {
+  ServingWaitStrategy(String text, Function<ContainerState, Optional<String>> closedPort) {
     this.text = text;
-    this.ports = ports;
-    this.isRequired = isRequired;
+    this.closedPort = closedPort;
   }
 
   @Override
@@ -41,7 +40,7 @@ final class ServingWaitStrategy extends AbstractWaitStrategy {
 
   private boolean isServing() {
     if (waitStrategyTarget.getLogs().contains(text)) {
-      missing = PublishedPorts.of(waitStrategyTarget).firstProblem(ports, isRequired).orElse("");
+      missing = closedPort.apply(waitStrategyTarget).orElse("");
     }
     return missing.isEmpty();
   }

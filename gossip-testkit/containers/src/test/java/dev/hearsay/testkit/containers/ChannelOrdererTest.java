@@ -21,6 +21,8 @@ import dev.hearsay.wire.HashFunction;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,9 +48,12 @@ final class ChannelOrdererTest {
                     List.of()),
                 algorithm);
     HashFunction hash = SignatureProvider.select(ProviderPreference.AUTO).with(algorithm).hash();
-    ChannelOrderer orderer = new ChannelOrderer("mychannel", folder, keys, List.of(), algorithm);
+    Supplier<ChannelOrderer> run =
+        () ->
+            new ChannelOrderer("mychannel", folder, keys, List.of(), Set.of(), algorithm, _ -> {});
+    ChannelOrderer orderer = run.get();
     long number = orderer.nextBlock(Bytes.utf8("a"));
-    ChannelOrderer ofNextRun = new ChannelOrderer("mychannel", folder, keys, List.of(), algorithm);
+    ChannelOrderer ofNextRun = run.get();
     long next = ofNextRun.nextBlock(Bytes.utf8("b"));
 
     BlockLink genesis = BlockHashes.linkOf(orderer.block(0), hash);

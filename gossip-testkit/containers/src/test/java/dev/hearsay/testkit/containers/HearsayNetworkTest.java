@@ -25,6 +25,15 @@ final class HearsayNetworkTest {
   }
 
   @Test
+  void channelCannotStartWithALaterOrganization() {
+    assertThatThrownBy(network.withLaterOrganization("Org2MSP")::start)
+        .hasMessageContaining("after addOrganization");
+    network.withOrganization("Org1MSP", 1).withOrganization("Org2MSP", 1);
+
+    assertThatThrownBy(network::start).hasMessageContaining("after addOrganization");
+  }
+
+  @Test
   void dockerNetworkCannotChangeOnceItHasBeenReturned() {
     Network own = network.getNetwork();
 

@@ -22,7 +22,8 @@ final class ServingWaitStrategyTest {
   private static final int CLOSED = 0;
 
   private final ServingWaitStrategy strategy =
-      new ServingWaitStrategy("serving", List.of(80), _ -> true);
+      new ServingWaitStrategy(
+          "serving", target -> PublishedPorts.of(target).firstProblem(List.of(80), _ -> true));
 
   @Test
   void waitContinuesAfterTheLogLineUntilThePortAnswers() throws IOException {
@@ -47,7 +48,8 @@ final class ServingWaitStrategyTest {
   void portThatTheTestHasDisabledIsNotAwaited() {
     Queue<Integer> ports = new ArrayDeque<>(List.of(CLOSED, CLOSED));
 
-    new ServingWaitStrategy("serving", List.of(80), _ -> false)
+    new ServingWaitStrategy(
+            "serving", target -> PublishedPorts.of(target).firstProblem(List.of(80), _ -> false))
         .waitUntilReady(new LoggedContainer(ports));
 
     assertThat(ports).hasSize(1);

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
@@ -46,6 +47,7 @@ final class ReuseIT {
         changed) {
       first.start();
       first.publish(1);
+      assertThatIllegalStateException().isThrownBy(() -> first.revoke("peer1.org1"));
       first.isolate("peer0.org1");
       first.node("peer1.org1").kill();
       List<String> before = containers(first);

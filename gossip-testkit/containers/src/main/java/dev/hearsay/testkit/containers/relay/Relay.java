@@ -37,8 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * #SECRET}, or sends that secret as its proxy password:
  *
  * <ul>
- *   <li>{@link RelayControl} requests, which register the location of each node and set the faults
- *       on its traffic;
+ *   <li>{@link RelayControl} requests, which register and probe the location of each node, and set
+ *       the faults on its traffic;
  *   <li>{@code CONNECT HOST:PORT}, as in an HTTP proxy, for connections from a node outside Docker
  *       to another node. The connecting node sends its name as the proxy user;
  *   <li>{@code CLIENT FROM TO} from a {@link ClientTunnel}, for connections that cannot use a
@@ -59,6 +59,7 @@ public final class Relay {
   static final String CONTAINER = "CONTAINER";
   static final String IMPAIR = "IMPAIR";
   static final String HEAL = "HEAL";
+  static final String PROBE = "PROBE";
   static final String ACCEPT = "ACCEPT";
   static final String CLIENT = "CLIENT";
 
@@ -196,6 +197,7 @@ public final class Relay {
 
   private String nameOf(InetAddress address) {
     return targets.entrySet().stream()
+        .filter(node -> namesByPort.containsValue(node.getKey())) // Not an application's own port.
         .filter(node -> node.getValue() instanceof Container container && container.has(address))
         .map(Map.Entry::getKey)
         .findFirst()
@@ -230,6 +232,11 @@ public final class Relay {
         case IMPAIR ->
             impairments.set(new RelayRoute(words[1], words[2]), Impairment.parse(words[3]));
         case HEAL -> impairments.clear();
+        case PROBE -> {
+          Optional<Socket> connection = connect(words[1]);
+          connection.ifPresent(Relay::close);
+          Lines.write(client.getOutputStream(), String.valueOf(connection.isPresent()));
+        }
         case DONE -> {
           Lines.write(client.getOutputStream(), DONE);
           client.close();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,11 @@ public final class RelayControl {
   /** Registers the host name of a node's container and the port that the node listens on. */
   public void place(String node, String host, int port) {
     request(Stream.of("%s %s %s %s".formatted(Relay.CONTAINER, node, host, port)));
+  }
+
+  /** Returns whether a {@linkplain #place registered} port accepts connections. Thread-safe. */
+  public boolean isListening(String node) {
+    return request(Stream.of(Relay.PROBE + " " + node)).contains("true");
   }
 
   /** Blocks the connections between two groups of nodes. */
@@ -84,13 +90,18 @@ public final class RelayControl {
     interrupted.clear();
   }
 
-  private void request(Stream<String> lines) {
+  /** Sends requests, and returns the relay's lines, of which the last is its acknowledgment. */
+  private List<String> request(Stream<String> lines) {
     try (Socket connection = address.connect()) {
       connection.setSoTimeout(TIMEOUT_MILLIS);
       Lines.write(
           connection.getOutputStream(),
           Stream.concat(lines, Stream.of(Relay.DONE)).collect(Collectors.joining("\n")));
-      Lines.read(connection.getInputStream());
+      List<String> answers = new ArrayList<>();
+      while (!answers.contains(Relay.DONE)) {
+        answers.add(Lines.read(connection.getInputStream()));
+      }
+      return answers;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot control the relay", e);
     }
