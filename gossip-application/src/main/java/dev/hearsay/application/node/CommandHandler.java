@@ -142,7 +142,7 @@ final class CommandHandler {
       case Command.OpenTopic topic -> topicReceiver.open(topic);
       case Command.Handled result -> {
         stop.sentData(now);
-        topicReceiver.handled(result, now);
+        topicReceiver.handled(result);
       }
       case Command.Unsubscribe(long id) -> {
         subscribe.end(id, now);

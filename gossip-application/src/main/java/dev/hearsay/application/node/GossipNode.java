@@ -113,6 +113,7 @@ public final class GossipNode implements DrivenNode {
       components.verifications.deliverReady(now);
       components.blockVerifications.deliverReady(now);
       components.leave.advance(now);
+      components.topicReceiver.advance(now);
       components.topicSender.advance(now);
     }
     components.publish.advance();

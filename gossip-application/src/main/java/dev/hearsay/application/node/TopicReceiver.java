@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import java.util.LinkedHashMap;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.TopicMessage.Kind;
 import dev.hearsay.application.node.TopicMessage.Received;
@@ -39,6 +40,15 @@ final class TopicReceiver {
   private final Map<TopicMessage.Name, Inbox> byName = new HashMap<>();
   private final Map<Long, Inbox> bySubscription = new HashMap<>();
 
+  /** The responses that wait for room. Each still counts toward its topic's limit. */
+  private final Map<PkiId, Queue<Response>> unsent = new LinkedHashMap<>();
+
+  private record Response(Inbox inbox, Received to, Command.Handled result) {
+    PkiId recipient() {
+      return to.raw().from().peer().pkiId();
+    }
+  }
+
   /** An open topic. Its handler gets the messages one at a time, oldest first. */
   private record Inbox(
       Command.OpenTopic topic, Queue<Received> unhandled, FairShares<PkiId> shares) {}
@@ -61,7 +71,8 @@ final class TopicReceiver {
   }
 
   void open(Command.OpenTopic topic) {
-    var shares = new FairShares<PkiId>(limit.items(), limit.bytes());
+    // A member whose link was reset may send a second window.
+    var shares = new FairShares<PkiId>(limit.items(), 2 * TopicSender.WINDOW, limit.bytes());
     Inbox inbox = new Inbox(topic, new ArrayDeque<>(), shares);
     byName.put(topic.name(), inbox);
     bySubscription.put(topic.subscription(), inbox);
@@ -82,7 +93,7 @@ final class TopicReceiver {
     ValidatedIdentity sender = received.raw().from().peer();
     int bytes = received.raw().signed().weight();
     Inbox inbox = byName.get(message.topic());
-    if (inbox == null) {
+    if (inbox == null || hasLeft(message.topic().channel())) {
       acknowledge(received, TopicMessage.NO_SUCH_TOPIC, now);
     } else if (!isMember(sender, message.topic().channel())) {
       reject(received, Rejection.NOT_ELIGIBLE, "the sender is not a known member", now);
@@ -97,11 +108,14 @@ final class TopicReceiver {
     }
   }
 
+  private boolean hasLeft(ChannelId channel) {
+    return !channel.isNone() && !channels.isJoined(channel);
+  }
+
   private boolean isMember(ValidatedIdentity sender, ChannelId channel) {
     return channel.isNone()
         ? sender.org().equals(ownOrg)
-        : channels.isJoined(channel)
-            && channels.view(channel).orElseThrow().peers().stream()
+        : channels.view(channel).orElseThrow().peers().stream()
                 .anyMatch(peer -> peer.member().pkiId().equals(sender.pkiId()));
   }
 
@@ -111,14 +125,34 @@ final class TopicReceiver {
     acknowledge(received, detail, now);
   }
 
-  /** Responds to a topic's oldest message, because its handler has returned or thrown. */
-  void handled(Command.Handled result, Now now) {
+  /** Queues the response to a topic's oldest message, whose handler has returned or thrown. */
+  void handled(Command.Handled result) {
     Inbox inbox = bySubscription.get(result.subscription());
     if (inbox == null) {
       return;
     }
-    Received received = inbox.unhandled().remove();
-    PkiId sender = received.raw().from().peer().pkiId();
+    Response response = new Response(inbox, inbox.unhandled().remove(), result);
+    unsent.computeIfAbsent(response.recipient(), _ -> new ArrayDeque<>()).add(response);
+  }
+
+  /** Sends the responses that have room. Called at the end of each step. */
+  void advance(Now now) {
+    if (unsent.isEmpty()) {
+      return;
+    }
+    unsent.forEach((peer, responses) -> {
+      while (!responses.isEmpty() && connections.hasRoomForResponses(peer)) {
+        send(responses.remove(), now);
+      }
+    });
+    unsent.values().removeIf(Queue::isEmpty);
+  }
+
+  private void send(Response response, Now now) {
+    Inbox inbox = response.inbox();
+    Received received = response.to();
+    Command.Handled result = response.result();
+    PkiId sender = response.recipient();
     inbox.shares().remove(sender, received.raw().signed().weight());
     if (result.hasFailed() || received.message().kind() == Kind.EVENT) {
       acknowledge(received, result.hasFailed() ? "the handler has failed" : "", now);
@@ -127,7 +161,7 @@ final class TopicReceiver {
     // An update may have excluded the sender while the handler was running.
     ChannelId channel = inbox.topic().name().channel();
     Runnable onDrop = () -> acknowledge(received, Send.NOT_CLEARED, now);
-    if (!channel.isNone() && !channels.isJoined(channel)) {
+    if (hasLeft(channel)) {
       onDrop.run();
       return;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The result of an event or a question. A node that does not have the topic is in neither map.
+ * The result of an event or a question. A node that denies having the topic is in neither map.
  *
  * @param answers the members whose handlers have returned, with their answers. For an event, each
  *     answer is empty

@@ -27,16 +27,22 @@ import java.util.function.BiFunction;
  * GossipService#topic topic}, its <i>members</i>. A message travels one hop, at most once, to the
  * members that this node knows at that moment. Thread-safe.
  *
- * <p><b>Bursts.</b> Each member gets the messages as fast as its handlers take them, and blocks
- * have priority. A call blocks while 256 earlier calls are incomplete. If a member confirms nothing
- * for five seconds, its events and unsent questions are reported as failures until it responds
- * again, so it delays the other members only once.
+ * <p><b>Bursts.</b> The slowest member sets the pace, and blocks have priority. A call blocks, and
+ * ignores interrupts, while 256 earlier events, or 256 earlier questions, are incomplete. A
+ * question's timeout begins after that wait. Handlers may send a further 16 MiB without blocking, so
+ * that two members do not wait for each other. If a member confirms nothing for five seconds, its
+ * events and unsent questions are reported as failures until it responds again, so it delays the
+ * other members only once.
  *
  * <p>An event, a question or an answer has at most 64 KiB. A larger argument causes an {@link
  * IllegalArgumentException}, and a larger answer counts as a failure of the handler.
  */
 public final class Topic implements AutoCloseable {
   private static final int MAX_INCOMPLETE = 256;
+  private static final int MAX_KIBIBYTES_OF_HANDLERS = 16 << 10;
+
+  /** Bound while a handler of any topic is running. */
+  private static final ScopedValue<Boolean> IN_HANDLER = ScopedValue.newInstance();
 
   /** How often {@link #awaitMembers} asks, and how long it waits for the answers. */
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
@@ -50,7 +56,9 @@ public final class Topic implements AutoCloseable {
   private final CommandSender commands;
   private final Subscription<Output.ToTopic> messages;
   private final Runnable onClose;
-  private final Semaphore room = new Semaphore(MAX_INCOMPLETE, /* fair= */ true);
+  private final Semaphore roomForEvents = new Semaphore(MAX_INCOMPLETE, /* fair= */ true);
+  private final Semaphore roomForQuestions = new Semaphore(MAX_INCOMPLETE, /* fair= */ true);
+  private final Semaphore roomForHandlers = new Semaphore(MAX_KIBIBYTES_OF_HANDLERS);
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
   /** The application's code for the messages from other members. */
@@ -63,7 +71,7 @@ public final class Topic implements AutoCloseable {
     this.commands = node.commands;
     this.onClose = onClose;
     this.messages = node.subscriptions.openTopic(name);
-    messages.consume(message -> handle(message, handlers, node.commands));
+    messages.consume(message -> ScopedValue.where(IN_HANDLER, true).run(() -> handle(message, handlers, node.commands)));
   }
 
   private static void handle(Output.ToTopic in, Handlers handlers, CommandSender commands) {
@@ -77,6 +85,10 @@ public final class Topic implements AutoCloseable {
         answer = requireFits("answer", handlers.onQuestion().apply(in.from(), data));
       }
       hasFailed = false;
+    } catch (RuntimeException thrown) {
+      String topic = in.message().topic().text();
+      throw new IllegalStateException(
+          "topic '%s': %s".formatted(topic, CallbackFailure.printable(thrown)), thrown);
     } finally {
       commands.send(new Command.Handled(in.subscription(), answer, hasFailed));
     }
@@ -151,14 +163,33 @@ public final class Topic implements AutoCloseable {
   }
 
   private CompletionStage<TopicReport> send(Kind kind, Bytes data, PkiId only, Duration timeout) {
+    requireOpen();
+    Runnable freeRoom = takeRoom(kind, data);
+    requireOpen();
+    Command command = new Command.SendToTopic(new TopicMessage(kind, name, data), only, timeout);
+    return commands
+        .request(command, freeRoom)
+        .thenApply(reply -> CommandSender.expect(Reply.Reported.class, reply).report());
+  }
+
+  /** A probe needs no room, because its caller waits for the result. */
+  private Runnable takeRoom(Kind kind, Bytes data) {
+    if (kind == Kind.PROBE) {
+      return () -> {};
+    }
+    int kibibytes = 1 + (data.length() >> 10);
+    if (IN_HANDLER.isBound() && roomForHandlers.tryAcquire(kibibytes)) {
+      return () -> roomForHandlers.release(kibibytes);
+    }
+    Semaphore room = kind == Kind.EVENT ? roomForEvents : roomForQuestions;
+    room.acquireUninterruptibly();
+    return room::release;
+  }
+
+  private void requireOpen() {
     if (isClosed.get()) {
       throw new IllegalStateException("topic '%s' is closed".formatted(name.text()));
     }
-    room.acquireUninterruptibly();
-    Command command = new Command.SendToTopic(new TopicMessage(kind, name, data), only, timeout);
-    return commands
-        .request(command, room::release)
-        .thenApply(reply -> CommandSender.expect(Reply.Reported.class, reply).report());
   }
 
   private static Bytes requireFits(String name, Bytes data) {
@@ -173,13 +204,15 @@ public final class Topic implements AutoCloseable {
 
   /**
    * Leaves the topic, which can then be opened again. Unhandled messages are reported to their
-   * senders as failures, and earlier calls still complete. Later calls throw {@link
+   * senders as failures, and earlier calls still complete. Blocked and later calls throw {@link
    * IllegalStateException}. This method does not wait for a running handler.
    */
   @Override
   public void close() {
     if (!isClosed.getAndSet(true)) {
       messages.close();
+      roomForEvents.release(Integer.MAX_VALUE / 2); // Wakes all blocked callers.
+      roomForQuestions.release(Integer.MAX_VALUE / 2);
       onClose.run();
     }
   }

@@ -240,6 +240,11 @@ public final class Connections {
         .orElse(true);
   }
 
+  /** Returns whether a peer's queues of acknowledgments and responses are less than half full. */
+  public boolean hasRoomForResponses(PkiId peer) {
+    return context.links().findPeer(peer).map(to -> to.sendQueues().hasRoomForResponses()).orElse(true);
+  }
+
   /** Returns the transfers of large messages to this node. See {@link Messenger#transfers}. */
   public List<Transfer> transfers() {
     return context.links().transfers();

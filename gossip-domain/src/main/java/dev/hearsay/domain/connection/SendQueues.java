@@ -137,7 +137,16 @@ final class SendQueues {
    * of all peers together are also less than half full.
    */
   boolean hasRoomForBlocks() {
-    Queue queue = queues.get(Slot.PUSHED_BLOCKS);
+    return isBelowHalf(Slot.PUSHED_BLOCKS);
+  }
+
+  /** Like {@link #hasRoomForBlocks}, for the queues of acknowledgments and large responses. */
+  boolean hasRoomForResponses() {
+    return isBelowHalf(Slot.CONTROL) && isBelowHalf(Slot.REQUESTED_BLOCKS);
+  }
+
+  private boolean isBelowHalf(Slot slot) {
+    Queue queue = queues.get(slot);
     return queue == null
         || queue.messages.isEmpty()
         || (2 * queue.messages.size() < limits.messages()

@@ -344,6 +344,41 @@ final class TopicsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1, 65536", "10, 65536", "30, 10"})
+  void responsesWaitForRoomOnASlowUplink(int topics, int bytes) {
+    Network net = new Network(topics);
+    List<Name> names = upTo(topics).stream().map(each -> new Name(CHANNEL, "t" + each)).toList();
+    names.forEach(name -> net.open(net.second, name));
+    net.open(net.second, NEWS);
+    net.settle();
+    net.simulation.limitUplink(net.second, 10_000_000);
+    Bytes large = Bytes.wrap(new byte[TopicMessage.MAX_BYTES]);
+    Bytes data = Bytes.wrap(new byte[bytes]);
+    List<Long> tickets = new ArrayList<>();
+
+    upTo(32).forEach(_ -> tickets.add(net.send(net.sender, NEWS, Kind.QUESTION, large, LONG)));
+    for (int index = 0; index < 40 * topics; index++) {
+      Kind kind = bytes == 10 ? Kind.EVENT : Kind.QUESTION;
+      tickets.add(net.send(net.sender, names.get(index % topics), kind, data, LONG));
+    }
+
+    for (long ticket : tickets) {
+      assertThat(net.report(net.sender, ticket, LONG).recipients()).hasSize(1);
+    }
+  }
+
+  @Test
+  void nodeThatHasLeftTheChannelIsNoFailure() {
+    Network net = new Network(1);
+    net.open(net.second, NEWS);
+    net.settle();
+
+    net.second.command(new Command.LeaveChannel(CHANNEL));
+
+    assertThat(net.exchange(net.sender, NEWS, Kind.EVENT).failures()).isEmpty();
+  }
+
+  @ParameterizedTest
   @CsvSource({"1, EVENT, true", "2, EVENT, false", "3, QUESTION, true", "4, QUESTION, false"})
   void frozenMemberDelaysTheOthersOnce(int seed, Kind kind, boolean isWholeProcess) {
     Network net = new Network(seed);

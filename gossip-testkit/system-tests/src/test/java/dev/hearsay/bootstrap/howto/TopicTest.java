@@ -2,6 +2,15 @@
 
 package dev.hearsay.bootstrap.howto;
 
+import static org.awaitility.Awaitility.await;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.Objects;
+import java.util.Map;
+import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -159,6 +168,53 @@ class TopicTest {
     var _ = open(second, "cache", key -> key);
     released.complete(Bytes.utf8("stale"));
     assertThat(Await.result(topic.ask(member(), KEY, TIMEOUT), TIMEOUT)).isEqualTo(KEY);
+  }
+
+  @Test
+  void handlersThatSendDuringABurstDoNotWaitForEachOther() throws Exception {
+    Queue<CompletionStage<TopicReport>> reports = new ConcurrentLinkedQueue<>();
+    Map<GossipService, Topic> games = new ConcurrentHashMap<>();
+    for (GossipService node : List.of(first, second)) {
+      UnaryOperator<Bytes> replying =
+          event -> {
+            if (event.equals(KEY)) {
+              reports.add(Objects.requireNonNull(games.get(node)).broadcast(Bytes.EMPTY));
+            }
+            return event;
+          };
+      games.put(node, open(node, "game", replying));
+    }
+    for (Topic game : games.values()) {
+      var _ = game.awaitMembers(1, TIMEOUT);
+    }
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Topic game : games.values()) {
+        threads.execute(() -> IntStream.range(0, 1_000).forEach(_ -> reports.add(game.broadcast(KEY))));
+      }
+    }
+
+    for (var next = reports.poll(); next != null; next = reports.poll()) {
+      assertThat(Await.result(next, TIMEOUT).recipients()).hasSize(1);
+    }
+  }
+
+  @Test
+  void fullQueueOfQuestionsBlocksOnlyQuestionsUntilTheTopicIsClosed() throws Exception {
+    CompletableFuture<Bytes> released = new CompletableFuture<>();
+    var _ = open(second, "cache", _ -> released.join());
+    var _ = member();
+    var unanswered = IntStream.range(0, 256).mapToObj(_ -> topic.askAll(KEY, TIMEOUT)).toList();
+    FutureTask<?> blocked = new FutureTask<>(() -> topic.askAll(KEY, TIMEOUT));
+    Thread caller = Thread.ofPlatform().start(blocked);
+    await().until(() -> caller.getState() == Thread.State.WAITING || blocked.isDone());
+
+    var _ = topic.broadcast(KEY);
+    topic.close();
+
+    assertThatThrownBy(blocked::get).hasMessageEndingWith("topic 'cache' is closed");
+    released.complete(KEY);
+    assertThat(Await.result(unanswered.getFirst(), TIMEOUT).recipients()).hasSize(1);
   }
 
   @Test
