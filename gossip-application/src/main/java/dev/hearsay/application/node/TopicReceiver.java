@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import java.util.LinkedHashMap;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.TopicMessage.Kind;
 import dev.hearsay.application.node.TopicMessage.Received;
@@ -21,6 +20,7 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -116,7 +116,7 @@ final class TopicReceiver {
     return channel.isNone()
         ? sender.org().equals(ownOrg)
         : channels.view(channel).orElseThrow().peers().stream()
-                .anyMatch(peer -> peer.member().pkiId().equals(sender.pkiId()));
+            .anyMatch(peer -> peer.member().pkiId().equals(sender.pkiId()));
   }
 
   /** Counts a message that no handler gets, and tells its sender why. */

@@ -53,7 +53,8 @@ public interface ChannelLog extends AutoCloseable {
    * the cost of becoming durable. The block may wait 50 ms for later ones, or longer on a slow
    * disk, unless you call {@link #awaitCopies} or {@link #publish}. No peer gets a block before the
    * store has it. This method waits only while 256 blocks or 8 MiB are ahead of the store or the
-   * network, and for a configuration update. Count the block numbers yourself, because {@link
+   * node's push, and for a configuration update. A peer that is slower than the writer misses some
+   * pushes, and fetches those blocks later. Count the block numbers yourself, because {@link
    * #height} lags behind.
    *
    * <p>This method throws the exceptions of {@link #publish}, or fails the stage with them. A block

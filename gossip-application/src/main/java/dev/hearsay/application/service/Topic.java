@@ -29,10 +29,10 @@ import java.util.function.BiFunction;
  *
  * <p><b>Bursts.</b> The slowest member sets the pace, and blocks have priority. A call blocks, and
  * ignores interrupts, while 256 earlier events, or 256 earlier questions, are incomplete. A
- * question's timeout begins after that wait. Handlers may send a further 16 MiB without blocking, so
- * that two members do not wait for each other. If a member confirms nothing for five seconds, its
- * events and unsent questions are reported as failures until it responds again, so it delays the
- * other members only once.
+ * question's timeout begins after that wait. Handlers may send a further 16 MiB without blocking,
+ * so that two members do not wait for each other. If a member confirms nothing for five seconds,
+ * its events and unsent questions are reported as failures until it responds again, so it delays
+ * the other members only once.
  *
  * <p>An event, a question or an answer has at most 64 KiB. A larger argument causes an {@link
  * IllegalArgumentException}, and a larger answer counts as a failure of the handler.
@@ -71,7 +71,8 @@ public final class Topic implements AutoCloseable {
     this.commands = node.commands;
     this.onClose = onClose;
     this.messages = node.subscriptions.openTopic(name);
-    messages.consume(message -> ScopedValue.where(IN_HANDLER, true).run(() -> handle(message, handlers, node.commands)));
+    messages.consume(message ->
+        ScopedValue.where(IN_HANDLER, true).run(() -> handle(message, handlers, node.commands)));
   }
 
   private static void handle(Output.ToTopic in, Handlers handlers, CommandSender commands) {

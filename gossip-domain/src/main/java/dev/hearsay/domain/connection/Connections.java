@@ -242,7 +242,11 @@ public final class Connections {
 
   /** Returns whether a peer's queues of acknowledgments and responses are less than half full. */
   public boolean hasRoomForResponses(PkiId peer) {
-    return context.links().findPeer(peer).map(to -> to.sendQueues().hasRoomForResponses()).orElse(true);
+    return context
+        .links()
+        .findPeer(peer)
+        .map(to -> to.sendQueues().hasRoomForResponses())
+        .orElse(true);
   }
 
   /** Returns the transfers of large messages to this node. See {@link Messenger#transfers}. */

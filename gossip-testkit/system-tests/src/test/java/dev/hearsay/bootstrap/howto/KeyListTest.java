@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
@@ -37,6 +38,17 @@ class KeyListTest {
   private static String identity(KeyPair keys) {
     String key = Base64.getEncoder().encodeToString(keys.getPublic().getEncoded());
     return "shop " + key + " " + Instant.MAX;
+  }
+
+  @Test
+  void privateKeyMustBelongToTheIdentity() throws Exception {
+    KeyPairGenerator keys = KeyPairGenerator.getInstance("Ed25519");
+    String identity = identity(keys.generateKeyPair());
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> new KeyListCrypto(identity, keys.generateKeyPair().getPrivate(), identity))
+        .withMessageStartingWith("the private key does not belong to");
   }
 
   @Test

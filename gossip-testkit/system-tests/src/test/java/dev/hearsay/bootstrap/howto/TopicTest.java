@@ -2,19 +2,11 @@
 
 package dev.hearsay.bootstrap.howto;
 
-import static org.awaitility.Awaitility.await;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CompletionStage;
-import java.util.Objects;
-import java.util.Map;
-import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.TopicReport;
 import dev.hearsay.application.service.Await;
@@ -31,8 +23,16 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -190,7 +190,8 @@ class TopicTest {
 
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Topic game : games.values()) {
-        threads.execute(() -> IntStream.range(0, 1_000).forEach(_ -> reports.add(game.broadcast(KEY))));
+        threads.execute(
+            () -> IntStream.range(0, 1_000).forEach(_ -> reports.add(game.broadcast(KEY))));
       }
     }
 

@@ -73,6 +73,9 @@ public final class KeyListCrypto
     this.self = parse(identity, new OrgId(identity.split(" ", 2)[0])).id();
     this.key = key;
     this.local = localList.lines().map(line -> parse(line, self.org())).toList();
+    if (!signed(parse(identity, self.org()), sign(Bytes.EMPTY), MESSAGE, Bytes.EMPTY)) {
+      throw new IllegalArgumentException("the private key does not belong to " + identity);
+    }
   }
 
   private static Member parse(String line, OrgId org) {
