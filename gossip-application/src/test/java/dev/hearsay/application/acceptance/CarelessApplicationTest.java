@@ -16,6 +16,7 @@ import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
+import dev.hearsay.application.service.Topic;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
@@ -180,6 +181,8 @@ class CarelessApplicationTest {
         targets.add(subscription);
       } else if (result instanceof ChannelLog log) {
         log.close();
+      } else if (result instanceof Topic topic) {
+        topic.close();
       }
     } catch (InvocationTargetException failed) {
       assertExpected(method, failed.getTargetException(), mustReject);
@@ -206,6 +209,8 @@ class CarelessApplicationTest {
               parameter -> String.valueOf(thrown.getMessage()).startsWith(parameter.getName()));
     } else if (method.getName().equals("follow") && thrown instanceof IllegalStateException) {
       assertThat(thrown).hasMessageFindingMatch("already joined|has stopped");
+    } else if (method.getName().equals("topic") && thrown instanceof IllegalStateException) {
+      assertThat(thrown).hasMessage("the node has stopped");
     } else if (!(thrown instanceof CarelessArguments.Planted)) {
       assertThat(thrown)
           .as("%s", method)
