@@ -15,6 +15,7 @@ import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -60,6 +61,7 @@ public final class Topic implements AutoCloseable {
   private final Semaphore roomForQuestions = new Semaphore(MAX_INCOMPLETE, /* fair= */ true);
   private final Semaphore roomForHandlers = new Semaphore(MAX_KIBIBYTES_OF_HANDLERS);
   private final AtomicBoolean isClosed = new AtomicBoolean();
+  private final CountDownLatch closing = new CountDownLatch(1);
 
   /** The application's code for the messages from other members. */
   record Handlers(
@@ -159,7 +161,7 @@ public final class Topic implements AutoCloseable {
         throw new TimeoutException(
             "only %s of %s members have topic '%s'".formatted(found, count, name.text()));
       }
-      Thread.sleep(PROBE_INTERVAL);
+      var _ = closing.await(PROBE_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 
@@ -212,6 +214,7 @@ public final class Topic implements AutoCloseable {
   public void close() {
     if (!isClosed.getAndSet(true)) {
       messages.close();
+      closing.countDown();
       roomForEvents.release(Integer.MAX_VALUE / 2); // Wakes all blocked callers.
       roomForQuestions.release(Integer.MAX_VALUE / 2);
       onClose.run();

@@ -9,14 +9,17 @@ import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.InMemoryChannelStore;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
@@ -125,6 +128,11 @@ class JavadocExamplesTest {
           new Fixture(
               "public static void main(String[] args) throws Exception { %s }",
               this::programKeepsPrintingBlocks),
+          "ExampleChannel1",
+          new Fixture(
+              "public static void run(ChannelLog log, BlockMaker orderer, ExampleChannel channel) {"
+                  + " %s }",
+              this::updateTakesEffect),
           "GossipModule1",
           new Fixture(
               "public static void run(Path directory, ChannelConfig channel) throws Exception { %s"
@@ -268,6 +276,18 @@ class JavadocExamplesTest {
 
       program.awaitOutput("1" + System.lineSeparator());
       assertThat(program.output().lines()).contains("1");
+    }
+  }
+
+  private void updateTakesEffect(Class<?> example) throws Exception {
+    var keys = new ExampleNetwork(directory.resolve("changing"), 2);
+    var channel = keys.genesis(CHANNEL);
+    try (var node = new GossipModule("Org1MSP", keys.peer("Org1MSP", 0), "localhost:0").start()) {
+      var log = node.follow(channel.config(), new InMemoryChannelStore(), (_, _) -> {});
+
+      call(example, log, channel.orderer(), channel);
+
+      assertThat(node.view().channel(CHANNEL).orElseThrow().config().sequence()).isOne();
     }
   }
 
