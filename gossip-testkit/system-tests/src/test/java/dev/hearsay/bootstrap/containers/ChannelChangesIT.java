@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 /** Configuration updates in a running network. */
 @WithEngine
 @Timeout(900)
-@Tag("slow")
+@Tag("nightly")
 final class ChannelChangesIT {
   private static final String ORDERER = "hyperledger/fabric-orderer:3.1.6";
 
