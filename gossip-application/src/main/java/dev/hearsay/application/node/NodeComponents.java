@@ -22,6 +22,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.extension.HearsayBlockExtension;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
@@ -45,6 +46,7 @@ import dev.hearsay.domain.trust.SigningQueue;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -156,7 +158,12 @@ final class NodeComponents {
     // What the use cases share.
     PublishBackpressure backpressure =
         new PublishBackpressure(
-            settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
+            settings.service(),
+            unpushed(push, connections),
+            unsplit(channels),
+            isCongested(channels, connections, identities),
+            now,
+            outputs);
     leaders = new WatchedLeaders(discovery, outputs);
     ChannelOrder order = channelOrder(settings.service());
     negativeAnswers =
@@ -414,6 +421,24 @@ final class NodeComponents {
         new Load(
             push.pendingBlocks() + connections.backlogCount(channel),
             push.pendingBlockBytes() + connections.backlog(channel));
+  }
+
+  /** Tests whether most of a channel's peers in the local organization lack room for blocks. */
+  private static Predicate<ChannelId> isCongested(
+      ChannelState channels, Connections connections, IdentityMapper identities) {
+    return channel -> {
+      if (connections.backlogCount(channel) == 0) {
+        return false;
+      }
+      List<PkiId> local =
+          channels.view(channel).stream()
+              .flatMap(view -> view.peers().stream())
+              .flatMap(peer -> identities.peek(peer.member().pkiId()).stream())
+              .filter(peer -> peer.org().equals(identities.self().org()))
+              .map(ValidatedIdentity::pkiId)
+              .toList();
+      return 2 * local.stream().filter(connections::hasRoomForBlocks).count() < local.size();
+    };
   }
 
   /** Measures a channel's large blocks that are waiting to be sent in parts. */

@@ -28,7 +28,7 @@ final class BlockingLog implements ChannelLog {
     this.node = node;
     this.name = name;
     this.channel = channel;
-    this.pushes = new RecentPushes(channel.publisher()::hurry);
+    this.pushes = new RecentPushes(node.peerQueue, channel.publisher()::hurry);
     this.released =
         channel
             .stopped()

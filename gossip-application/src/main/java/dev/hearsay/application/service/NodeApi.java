@@ -17,6 +17,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.ConnectionSettings.Lanes;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.Seed;
@@ -77,6 +78,7 @@ abstract class NodeApi implements CommitService {
   final CallbackPool consumers = new CallbackPool("subscriber");
   final Ledgers ledgers;
   final FollowedChannels followed;
+  final Lanes peerQueue;
   private final DirectMessages sending;
   private final MessagePublisher publishing;
   private final int maxMetadataBytes;
@@ -96,6 +98,7 @@ abstract class NodeApi implements CommitService {
     this.ports = ports;
     this.ledgers = new Ledgers(clock, ports.metrics());
     this.followed = new FollowedChannels(this, settings.channels().blocks());
+    this.peerQueue = settings.connections().lanes();
     this.deliverCalls = new DeliverCallLog(clock);
     this.startsListed = settings.features().startsListed();
     this.sending = new DirectMessages(ports, commands, this::members);

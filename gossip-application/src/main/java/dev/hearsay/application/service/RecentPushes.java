@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.domain.connection.ConnectionSettings.Lanes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -16,13 +17,9 @@ import java.util.function.Supplier;
  */
 final class RecentPushes {
 
-  /** The limits on the blocks that a publisher may run ahead of the store and the network. */
-  private static final int MAX_BLOCKS = 256;
-
-  private static final long MAX_BYTES = 8 << 20;
-
   private static final CompletionStage<Void> NO_PUSH = CompletableFuture.completedStage(null);
 
+  private final Lanes peerQueue;
   private final Runnable hurry;
   private final Queue<Push> unfinished = new ArrayDeque<>();
   private long unfinishedBytes;
@@ -37,7 +34,8 @@ final class RecentPushes {
   record Push(CompletionStage<?> verdict, CompletableFuture<?> room, int bytes) {}
 
   /** Creates an instance that calls {@code hurry} before it waits for a block. */
-  RecentPushes(Runnable hurry) {
+  RecentPushes(Lanes peerQueue, Runnable hurry) {
+    this.peerQueue = peerQueue;
     this.hurry = hurry;
   }
 
@@ -58,8 +56,10 @@ final class RecentPushes {
     lastVerdict = push.verdict();
   }
 
+  /** The network has room while half of a peer's queue is free, so these pushes must fit there. */
   private boolean isFull() {
-    return unfinished.size() >= MAX_BLOCKS || unfinishedBytes >= MAX_BYTES;
+    return 2 * unfinished.size() >= peerQueue.messages()
+        || 2 * unfinishedBytes >= peerQueue.blockBytes();
   }
 
   private void awaitOldest() {

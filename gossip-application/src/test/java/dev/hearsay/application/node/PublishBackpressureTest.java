@@ -17,6 +17,7 @@ class PublishBackpressureTest {
   private final OutputLog recorded = new OutputLog();
   private Load unpushed = Load.NONE;
   private Load unsplit = Load.NONE;
+  private boolean isCongested;
   private long millis;
   private final PublishBackpressure backpressure =
       new PublishBackpressure(
@@ -27,6 +28,7 @@ class PublishBackpressureTest {
               }),
           channel -> channel.equals(BUSY) ? unpushed : Load.NONE,
           channel -> channel.equals(BUSY) ? unsplit : Load.NONE,
+          _ -> isCongested,
           () -> new Now(TimeUnit.MILLISECONDS.toNanos(millis), Instant.EPOCH),
           recorded);
 
@@ -54,12 +56,27 @@ class PublishBackpressureTest {
   }
 
   @Test
+  void onlyAPublisherThatRunsAheadWaitsForCongestedPeers() {
+    unpushed = new Load(1, 1);
+    isCongested = true;
+    publish(1);
+    backpressure.published(BUSY, 2, /* runsAhead= */ true);
+    backpressure.release();
+    assertThat(recorded.replies()).containsExactly(new Replied(1, new Reply.Done()));
+
+    isCongested = false;
+    backpressure.release();
+
+    assertThat(recorded.replies()).endsWith(new Replied(2, new Reply.Done()));
+  }
+
+  @Test
   void backlogOfOneChannelDoesNotDelayAnother() {
     unpushed = new Load(4, 400);
     unsplit = new Load(0, 400);
     publish(1);
 
-    backpressure.published(ChannelId.of("quiet"), 2);
+    backpressure.published(ChannelId.of("quiet"), 2, /* runsAhead= */ false);
     backpressure.release();
 
     assertThat(recorded.replies()).containsExactly(new Replied(2, new Reply.Done()));
@@ -157,7 +174,7 @@ class PublishBackpressureTest {
 
   private void publish(long ticket) {
     assertThat(backpressure.admitOrReject(ticket)).isTrue();
-    backpressure.published(BUSY, ticket);
+    backpressure.published(BUSY, ticket, /* runsAhead= */ false);
     backpressure.release();
   }
 }

@@ -122,7 +122,7 @@ class PublishAsyncTest {
     List<CompletionStage<Void>> stages = new ArrayList<>(publish(1, 1));
     await().atMost(TIMEOUT).until(() -> store.forces.get() == 1);
 
-    stages.addAll(publish(2, 200));
+    stages.addAll(publish(2, 100));
 
     assertThatThrownBy(() -> log.awaitCopies(1, Duration.ofMillis(200)))
         .isInstanceOf(TimeoutException.class);
@@ -130,22 +130,22 @@ class PublishAsyncTest {
     assertThat(peer.view().channel(CHANNEL).orElseThrow().provenHeight()).isEqualTo(1);
     store.gate.complete(null);
     log.awaitCopies(1, TIMEOUT);
-    assertThat(peerStore.read(200)).contains(block(200));
+    assertThat(peerStore.read(100)).contains(block(100));
     assertThat(stages).allSatisfy(stage -> assertThat(stage).succeedsWithin(TIMEOUT));
     assertThat(store.forces).hasValue(2);
   }
 
   @Test
   void publisherWaitsOnceItIsFarAheadOfTheStore() {
-    block(300);
+    block(101);
     store.hold();
-    publish(1, 256);
+    publish(1, 100);
 
-    Thread publisher = Thread.ofPlatform().start(() -> publish(257, 300));
+    Thread publisher = Thread.ofPlatform().start(() -> publish(101, 101));
 
     await().atMost(TIMEOUT).until(() -> publisher.getState() == Thread.State.WAITING);
     store.gate.complete(null);
-    await().atMost(TIMEOUT).until(() -> log.height() == 301);
+    await().atMost(TIMEOUT).until(() -> log.height() == 102);
   }
 
   /** Each force lasts until the publisher has queued more blocks, so the queue never empties. */
@@ -239,7 +239,7 @@ class PublishAsyncTest {
     var _ = log.publishAsync(1, block(1));
     await().atMost(TIMEOUT).until(() -> store.forces.get() == 1);
     List<CompletionStage<Void>> again =
-        IntStream.range(0, 100).mapToObj(_ -> log.publishAsync(1, block(1))).toList();
+        IntStream.range(0, 99).mapToObj(_ -> log.publishAsync(1, block(1))).toList();
     CompletableFuture<Void> closed = CompletableFuture.runAsync(log::close);
     await().atMost(TIMEOUT).until(() -> log.waiting().equals(Optional.of("the log is closed")));
 
