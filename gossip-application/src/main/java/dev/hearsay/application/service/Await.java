@@ -80,8 +80,7 @@ public final class Await {
     if (peers < 0) {
       throw new IllegalArgumentException("peers must not be negative, but is " + peers);
     }
-    long timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)); // Cannot overflow.
-    Deadline deadline = Deadline.after(Duration.ofNanos(timeoutNanos));
+    Deadline deadline = Deadline.after(timeout);
     var filter = MessageFilter.<ChannelMessage>everything().in(channel);
     try (var announcements = node.accept(filter.saying(Content.StateInfo.class))) {
       for (long found; (found = countPeersAbove(node, channel, number)) < peers; ) {

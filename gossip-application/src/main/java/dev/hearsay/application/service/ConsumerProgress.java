@@ -37,7 +37,7 @@ public final class ConsumerProgress {
   public synchronized void await(long number, Duration timeout, Supplier<Optional<String>> obstacle)
       throws InterruptedException, TimeoutException {
     Arguments.requirePresent("timeout", timeout);
-    var deadline = Deadline.after(Duration.ofNanos(Math.max(0, NANOSECONDS.convert(timeout))));
+    var deadline = Deadline.after(timeout);
     while (!BlockNumbers.isBelow(number, next)) {
       String text = "the consumer has not had block " + Long.toUnsignedString(number);
       if (hasEnded) {

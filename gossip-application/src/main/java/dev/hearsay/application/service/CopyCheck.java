@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -88,8 +87,7 @@ public final class CopyCheck {
    */
   public void await(Duration timeout, Runnable requireOpen)
       throws InterruptedException, TimeoutException {
-    long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)); // Cannot overflow.
-    Deadline deadline = Deadline.after(Duration.ofNanos(nanos));
+    Deadline deadline = Deadline.after(timeout);
     while (true) {
       requireOpen.run();
       poll();

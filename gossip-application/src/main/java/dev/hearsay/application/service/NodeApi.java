@@ -68,7 +68,7 @@ abstract class NodeApi implements CommitService {
   private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
 
   /** A limit below which the node can calculate in nanoseconds. */
-  private static final Duration MAX_REQUEST_AGE = Duration.ofDays(36_500);
+  static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
   private static final Pattern TOPIC_NAME = Pattern.compile("[\\w.-]{1,249}");
 
@@ -519,7 +519,7 @@ abstract class NodeApi implements CommitService {
   public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
     Arguments.requireComplete("requestAge", requestAge);
     Require.that(
-        !requestAge.isNegative() && requestAge.compareTo(MAX_REQUEST_AGE) <= 0,
+        !requestAge.isNegative() && requestAge.compareTo(MAX_DURATION) <= 0,
         "requestAge",
         requestAge,
         "be from 0 to 100 years");

@@ -50,9 +50,6 @@ public final class Topic implements AutoCloseable {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A limit below which the node can calculate in nanoseconds. */
-  private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
-
   private final TopicMessage.Name name;
   private final CommandSender commands;
   private final Subscription<Output.ToTopic> messages;
@@ -133,7 +130,7 @@ public final class Topic implements AutoCloseable {
   private CompletionStage<TopicReport> ask(Bytes question, PkiId only, Duration timeout) {
     Arguments.requirePresent("timeout", timeout);
     Require.positive("timeout", timeout);
-    Duration limited = timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT;
+    Duration limited = timeout.compareTo(NodeApi.MAX_DURATION) < 0 ? timeout : NodeApi.MAX_DURATION;
     return send(Kind.QUESTION, requireFits("question", question), only, limited);
   }
 
@@ -146,13 +143,12 @@ public final class Topic implements AutoCloseable {
       throws InterruptedException, TimeoutException {
     Arguments.requirePresent("timeout", timeout);
     Require.that(count >= 0, "count", count, "be 0 or more");
-    long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)); // Cannot overflow.
-    Deadline deadline = Deadline.after(Duration.ofNanos(nanos));
+    Deadline deadline = Deadline.after(timeout);
     while (true) {
       long wait = Math.min(deadline.remainingNanos(), PROBE_TIMEOUT.toNanos());
       Duration patience = Duration.ofNanos(Math.max(wait, PROBE_INTERVAL.toNanos()));
       TopicReport report =
-          Await.result(send(Kind.PROBE, Bytes.EMPTY, PkiId.NONE, patience), MAX_TIMEOUT);
+          Await.result(send(Kind.PROBE, Bytes.EMPTY, PkiId.NONE, patience), NodeApi.MAX_DURATION);
       int found = report.recipients().size();
       if (found >= count) {
         return List.copyOf(report.recipients());

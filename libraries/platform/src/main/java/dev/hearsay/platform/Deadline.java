@@ -23,9 +23,9 @@ public record Deadline(long nanos) {
     boolean await(long timeoutNanos) throws InterruptedException;
   }
 
-  /** Returns the deadline that expires after a timeout. */
+  /** Returns the deadline that expires after a timeout, which may be negative or of any length. */
   public static Deadline after(Duration timeout) {
-    return new Deadline(System.nanoTime() + timeout.toNanos());
+    return new Deadline(System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)));
   }
 
   /** Returns the time until this deadline, which is negative once the deadline has passed. */
