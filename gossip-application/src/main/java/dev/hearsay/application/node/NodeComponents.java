@@ -180,18 +180,14 @@ final class NodeComponents {
     revalidate =
         new Revalidate(
             identities, revalidations, verifications, blockVerifications, connections, rejections);
+    TopicAudience audience = new TopicAudience(channels, discovery, identities);
     topicSender =
         new TopicSender(
-            connections,
-            channels,
-            discovery,
-            identities,
-            acknowledgedSends::newToken,
-            timers,
-            outputs);
+            connections, channels, audience, acknowledgedSends::newToken, timers, outputs);
     Load unhandled = settings.service().unreadMessages();
     topicReceiver =
-        new TopicReceiver(ownOrg, unhandled, connections, channels, discovery, rejections, outputs);
+        new TopicReceiver(
+            audience, unhandled, connections, channels, discovery, rejections, outputs);
     subscribe = new Subscribe(subscribers, passThrough, negativeAnswers, channels, order);
     leave = new LeaveChannel(order, push, channels, leaders, discovery, trust, revalidate, outputs);
     join =

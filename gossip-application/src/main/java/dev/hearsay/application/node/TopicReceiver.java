@@ -9,7 +9,6 @@ import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.discovery.Discovery;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.GossipMessage;
@@ -30,7 +29,7 @@ import java.util.function.Consumer;
  * handler has returned. Each topic has its own limit on unhandled messages. Owned by the node loop.
  */
 final class TopicReceiver {
-  private final OrgId ownOrg;
+  private final TopicAudience audience;
   private final Load limit;
   private final Connections connections;
   private final ChannelState channels;
@@ -54,14 +53,14 @@ final class TopicReceiver {
       Command.OpenTopic topic, Queue<Received> unhandled, FairShares<PkiId> shares) {}
 
   TopicReceiver(
-      OrgId ownOrg,
+      TopicAudience audience,
       Load limit,
       Connections connections,
       ChannelState channels,
       Discovery discovery,
       Rejections rejections,
       OutputBuffer outputs) {
-    this.ownOrg = ownOrg;
+    this.audience = audience;
     this.limit = limit;
     this.connections = connections;
     this.channels = channels;
@@ -93,9 +92,9 @@ final class TopicReceiver {
     ValidatedIdentity sender = received.raw().from().peer();
     int bytes = received.raw().signed().weight();
     Inbox inbox = byName.get(message.topic());
-    if (inbox == null || hasLeft(message.topic().channel())) {
+    if (inbox == null || audience.hasLeft(message.topic().channel())) {
       acknowledge(received, TopicMessage.NO_SUCH_TOPIC, now);
-    } else if (!isMember(sender, message.topic().channel())) {
+    } else if (!audience.admits(sender, message.topic().channel())) {
       reject(received, Rejection.NOT_ELIGIBLE, "the sender is not a known member", now);
     } else if (message.kind() == Kind.PROBE) {
       acknowledge(received, "", now);
@@ -106,17 +105,6 @@ final class TopicReceiver {
       inbox.unhandled().add(received);
       outputs.accept(new Output.ToTopic(inbox.topic().subscription(), sender, message));
     }
-  }
-
-  private boolean hasLeft(ChannelId channel) {
-    return !channel.isNone() && !channels.isJoined(channel);
-  }
-
-  private boolean isMember(ValidatedIdentity sender, ChannelId channel) {
-    return channel.isNone()
-        ? sender.org().equals(ownOrg)
-        : channels.view(channel).orElseThrow().peers().stream()
-            .anyMatch(peer -> peer.member().pkiId().equals(sender.pkiId()));
   }
 
   /** Counts a message that no handler gets, and tells its sender why. */
@@ -161,7 +149,7 @@ final class TopicReceiver {
     // An update may have excluded the sender while the handler was running.
     ChannelId channel = inbox.topic().name().channel();
     Runnable onDrop = () -> acknowledge(received, Send.NOT_CLEARED, now);
-    if (hasLeft(channel)) {
+    if (audience.hasLeft(channel)) {
       onDrop.run();
       return;
     }

@@ -3,18 +3,13 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.TopicMessage.Kind;
-import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.PeerAddress;
-import dev.hearsay.domain.discovery.MembershipView;
-import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.domain.identity.IdentityMapper;
-import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -52,8 +47,7 @@ final class TopicSender {
 
   private final Connections connections;
   private final ChannelState channels;
-  private final MembershipView members;
-  private final IdentityMapper identities;
+  private final TopicAudience audience;
   private final LongSupplier tokens;
   private final Scheduler<Input.TimerDue> timers;
   private final OutputBuffer outputs;
@@ -119,15 +113,13 @@ final class TopicSender {
   TopicSender(
       Connections connections,
       ChannelState channels,
-      MembershipView members,
-      IdentityMapper identities,
+      TopicAudience audience,
       LongSupplier tokens,
       Scheduler<Input.TimerDue> timers,
       OutputBuffer outputs) {
     this.connections = connections;
     this.channels = channels;
-    this.members = members;
-    this.identities = identities;
+    this.audience = audience;
     this.tokens = tokens;
     this.timers = timers;
     this.outputs = outputs;
@@ -135,11 +127,11 @@ final class TopicSender {
 
   void send(long ticket, Command.SendToTopic command, Now now) {
     ChannelId channel = command.channel();
-    if (!channel.isNone() && !channels.isJoined(channel)) {
+    if (audience.hasLeft(channel)) {
       outputs.unknownChannel(ticket, channel);
       return;
     }
-    Map<ValidatedIdentity, PeerAddress> targets = targetsOf(command);
+    Map<ValidatedIdentity, PeerAddress> targets = audience.recipients(channel, command.only());
     Call call =
         new Call(
             ticket,
@@ -159,28 +151,6 @@ final class TopicSender {
       }
     });
     tickIfNeeded();
-  }
-
-  private Map<ValidatedIdentity, PeerAddress> targetsOf(Command.SendToTopic command) {
-    ChannelId channel = command.channel();
-    List<NetworkMember> candidates =
-        channel.isNone()
-            ? members.alive()
-            : channels.view(channel).orElseThrow().peers().stream()
-                .map(ChannelPeer::member)
-                .toList();
-    Map<ValidatedIdentity, PeerAddress> targets = new LinkedHashMap<>();
-    for (NetworkMember candidate : candidates) {
-      PkiId id = candidate.pkiId();
-      if ((command.only().isNone() || command.only().equals(id))
-          && channels.signals(id, HeartbeatFlags.HAS_TOPICS)) {
-        identities
-            .peek(id)
-            .filter(known -> !channel.isNone() || known.org().equals(identities.self().org()))
-            .ifPresent(known -> targets.put(known, candidate.address()));
-      }
-    }
-    return targets;
   }
 
   // ---- Sending
@@ -214,7 +184,7 @@ final class TopicSender {
     copy.outbox.awaited.add(copy);
     Command.SendToTopic command = copy.call.command();
     ChannelId channel = command.channel();
-    if (!channel.isNone() && !channels.isJoined(channel)) {
+    if (audience.hasLeft(channel)) {
       end(token, "this node has left the channel");
       return;
     }

@@ -123,7 +123,7 @@ final class SubscriptionQueues {
         passedThrough());
   }
 
-  /** The node counts a topic's unhandled messages by itself, so they need no receipts. */
+  /** A topic's messages need no receipts, because the node counts the unhandled ones. */
   Subscription<Output.ToTopic> openTopic(TopicMessage.Name name) {
     return subscribe(
         MessageFilter.<Output.ToTopic>everything(),
