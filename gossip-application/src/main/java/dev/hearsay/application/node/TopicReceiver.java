@@ -103,6 +103,7 @@ final class TopicReceiver {
     } else {
       inbox.shares().add(sender.pkiId(), bytes);
       inbox.unhandled().add(received);
+      audience.heardFrom(sender.pkiId());
       outputs.accept(new Output.ToTopic(inbox.topic().subscription(), sender, message));
     }
   }

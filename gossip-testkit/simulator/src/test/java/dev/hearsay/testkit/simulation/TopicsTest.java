@@ -224,6 +224,24 @@ final class TopicsTest {
   }
 
   @Test
+  void replyReachesASenderWhoseHeartbeatDoesNotAdvertiseTopicsYet() {
+    Network net = new Network(1);
+    net.open(net.second, NEWS);
+    net.settle();
+    var _ =
+        net.sender.discardOutbound(sent ->
+            !(net.simulation.decode(sent).content() instanceof Content.PrivateDataMessage
+                || net.simulation.decode(sent).content() instanceof Content.Acknowledgement));
+    net.open(net.sender, NEWS);
+    assertThat(net.exchange(net.second, NEWS, Kind.EVENT).recipients()).isEmpty();
+
+    net.exchange(net.sender, NEWS, Kind.EVENT);
+
+    assertThat(net.exchange(net.second, NEWS, Kind.EVENT).recipients())
+        .containsExactly(net.sender.identity());
+  }
+
+  @Test
   void nodeWithoutTopicsGetsNothingAndNodeWithoutThisTopicIsNoFailure() {
     Network net = new Network(1);
     net.open(net.second, new Name(CHANNEL, "other"));
