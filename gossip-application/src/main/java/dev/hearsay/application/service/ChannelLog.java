@@ -28,7 +28,8 @@ public interface ChannelLog extends AutoCloseable {
    * Verifies a block, waits until the network has room for it, stores it durably, and then pushes
    * it to the local organization. The consumer gets the block too. Peers may not have the block
    * when this method returns, so call {@link #awaitCopies} before you close the log. An interrupt
-   * does not end the wait, which lasts a few seconds per block while a peer is frozen.
+   * does not end the wait, which lasts a few seconds if peers are frozen, and longer for large
+   * blocks.
    *
    * <p>If the node refuses to push a stored block, the next call throws the reason, and stores
    * nothing. If the reason is that another writer's block arrived first, every later call throws,

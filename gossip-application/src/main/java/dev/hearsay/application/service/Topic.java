@@ -31,9 +31,9 @@ import java.util.function.BiFunction;
  * <p><b>Bursts.</b> The slowest member sets the pace, and blocks have priority. A call blocks, and
  * ignores interrupts, while 256 earlier events, or 256 earlier questions, are incomplete. A
  * question's timeout begins after that wait. Handlers may send a further 16 MiB without blocking,
- * so that two members do not wait for each other. If a member confirms nothing for five seconds,
- * its events and unsent questions are reported as failures until it responds again, so it delays
- * the other members only once.
+ * so that two members do not wait for each other. Beyond that, they can block each other, which
+ * counts as silence. If a member confirms nothing for five seconds, its events and unsent questions
+ * are reported as failures until it responds again, so it delays the other members only once.
  *
  * <p>An event, a question or an answer has at most 64 KiB. A larger argument causes an {@link
  * IllegalArgumentException}, and a larger answer counts as a failure of the handler.

@@ -297,7 +297,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /** The states of a container, each with a hint about which method the test should call next. */
   private enum State {
     ABSENT("has no container: call start()"),
-    RUNNING("is running: call kill(), shutDown() or pause() first"),
+    RUNNING("is running: call kill() or shutDown() before restart(), or pause() before resume()"),
     PAUSED("is paused: call resume()"),
     ENDED("is not running: call restart()");
 
