@@ -200,6 +200,7 @@ public final class InteractiveNetwork {
     if (!millisecond.equals(elapsed)) {
       run(millisecond.plusMillis(1).minus(elapsed));
     }
+    simulation.run(Duration.ZERO); // As in a script, an earlier action at this time takes effect.
     perform(action, value);
     planned.clear();
   }

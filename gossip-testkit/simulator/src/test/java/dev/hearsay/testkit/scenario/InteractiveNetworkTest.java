@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class InteractiveNetworkTest {
@@ -59,6 +60,20 @@ class InteractiveNetworkTest {
 
     assertThat(network.heights()).hasSize(16);
     assertThat(heights()).containsExactly(2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stop", "pause", "publish"})
+  void scriptRepeatsTwoActionsOfTheSameMoment(String second) {
+    network.run(FORMED);
+    network.act("cut", "org1-peer0");
+    network.act(second, "org1-peer0");
+    run(1);
+
+    InteractiveNetwork repeated = started(network.script().toString());
+    repeated.run(network.simulation().elapsed());
+
+    assertThat(repeated.simulation().traceHash()).isEqualTo(network.simulation().traceHash());
   }
 
   @Test
