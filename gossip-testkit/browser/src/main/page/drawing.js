@@ -93,7 +93,7 @@ function spread(network, block, title) {
     arrows: arrowsOfCopies(network, block),
     notes: notesOfSpread(network, block),
     title,
-    result: `Reached ${times.length} of ${plural(running.length, "node")}${time}`,
+    result: running.length > 0 ? `Reached ${times.length} of ${plural(running.length, "node")}${time}` : "No node is running",
     detail: copiesText(countCopies(network, block)),
   };
 }
@@ -122,11 +122,9 @@ function timeoutsTopic(network, name) {
   const kindOf = (isDead) => (!isSending ? "silent" : isDead ? "missed" : "heard");
   const dead = beliefs.filter(({ isDead }) => isDead).length;
   const timeout = `the timeout is ${timeoutMillis(network) / 1000} s`;
-  const [condition, detail] = isPaused
-    ? ["paused", `It sends no heartbeats; ${timeout}`]
-    : isSending
-      ? ["running", `${["It sends heartbeats", ...conditionsText(network.settings)].join(", ")}; ${timeout}`]
-      : ["stopped", "Its links are closed, so its peers do not have to wait for the timeout"];
+  const condition = isPaused ? "paused" : isSending ? "running" : "stopped";
+  const sending = isSending ? ["It sends heartbeats", ...conditionsText(network.settings)] : ["It sends no heartbeats"];
+  const verdict = `${dead} of ${plural(beliefs.length, "node")} ${isMistake ? "wrongly " : ""}declared it dead`;
   return {
     isPlain: true,
     hidesDoubts: true,
@@ -136,8 +134,8 @@ function timeoutsTopic(network, name) {
     }),
     notes: notesOfTimeouts(network, member, beliefs),
     title: `${isMistake ? "False positive" : "Failure detector"}: ${name} is ${condition}`,
-    result: `${dead} of ${plural(beliefs.length, "node")} ${isMistake ? "wrongly " : ""}declared it dead`,
-    detail,
+    result: beliefs.length > 0 ? verdict : "No unpaused node knows it",
+    detail: `${sending.join(", ")}; ${timeout}`,
   };
 }
 
@@ -153,7 +151,7 @@ function forgeryTopic(network) {
     title: forger
       ? `${nameOf(network.state, forger)} sends a heartbeat in the name of ${victim}`
       : "A forged heartbeat",
-    result: `${rejected.length} of ${plural(copies.length, "recipient")} rejected it`,
+    result: forger && `${rejected.length} of ${plural(copies.length, "recipient")} rejected it`,
   };
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { allHave, areUnited, arrivals, opinionsAcross, reachable, seconds } from "./facts.js";
-import { detectionOf, refusalOf, reunionOf, spreadOf } from "./outcomes.js";
+import { allHave, areUnited, awakeNodes, hasSettled, opinionsAcross, reachable, seconds } from "./facts.js";
+import { censusOf, detectionOf, namesOf, refusalOf, reunionOf, sentences, solitudeOf, spreadOf } from "./outcomes.js";
 import { plural } from "./state.js";
 
 /*
@@ -13,73 +13,59 @@ const TIMEOUTS_OF_TARGET = { topic: "timeouts", member: (network, { value }) => 
 
 const EFFECTS = {
   publish: {
-    look: (network, { value }) => {
-      const number = lastNumber(network);
-      if (network.hanging.has(value)) {
-        return `The orderer sends block ${number} to ${value}, which is paused.`;
-      }
-      return network.heightOf(network.idOf(value)) >= number
-        ? `${value} publishes block ${number}. Follow it from node to node and see who forwards it.`
-        : `The orderer sends block ${number} to ${value}, which still lacks earlier blocks.`;
-    },
+    look: (network, { value }) =>
+      `The orderer sends block ${lastNumber(network)} to ${value}` +
+      (network.hanging.has(value) ? ", which is paused." : ". Follow it from node to node and see who forwards it."),
     why: (network, { value, millis }) => {
       const number = lastNumber(network);
       if (network.hanging.has(value)) {
         return `The block waits there until ${value} resumes.`;
       }
-      const { running } = network;
-      const holders = running.filter(({ id }) => arrivals(network, number).has(id)).length;
-      return holders < running.length && allHave(network, number, reachable(network, value))
-        ? `After ${seconds(network.millis - millis)}, ${holders} of ${plural(running.length, "node")} had block ` +
-            `${number}. A paused or isolated node catches up when it returns.`
+      const hasSpread = !allHave(network, number) && hasSettled(network, number, reachable(network, value));
+      const text = `After ${seconds(network.millis - millis)}, every node that ${value} can reach had the block.`;
+      const isAlone = reachable(network, value).length === 1;
+      return hasSpread
+        ? sentences(isAlone ? `${value} can reach no other node.` : text, ...censusOf(network))
         : spreadOf(network, number);
     },
   },
   stop: {
     ...TIMEOUTS_OF_TARGET,
-    look: (network, { value }) => `${value} has stopped. Watch its peers detect the failure.`,
-    why: (network, step) => followedBy(detectionOf(network, step), "Publish a block and see who takes over."),
+    look: (network, { value }) => `${value} has stopped.`,
+    why: (network, step) =>
+      solitudeOf(network, step.value) || sentences(detectionOf(network, step), "Publish a block and see how it spreads."),
   },
   start: {
-    look: (network, { value }) => `${value} is restarting. Watch it rediscover its peers and catch up.`,
-    why: (network, step) => (areUnited(network) ? returnOf(network, step) : undefined),
+    look: (network, { value }) => `${value} is restarting. A node has to rediscover its peers before it can catch up.`,
+    why: (network, step) => sentences(unionOf(network, step), pullOf(network, step), ...censusOf(network)),
   },
   pause: {
     ...TIMEOUTS_OF_TARGET,
-    look: (network, { value }) =>
-      `${value} is paused and sends no heartbeats. Peers will declare it dead after ${timeout(network)} of silence.`,
+    look: ({ settings }, { value }) =>
+      `${value} is paused and sends no heartbeats. ` +
+      `A peer declares a node dead after ${settings.timeout.replace("s", " s")} of silence.`,
     why: (network, step) =>
-      followedBy(detectionOf(network, step), "A failure detector cannot tell a dead node from a slow one."),
+      solitudeOf(network, step.value) ||
+      sentences(detectionOf(network, step), "A failure detector cannot tell a dead node from a slow one."),
   },
   resume: {
     ...TIMEOUTS_OF_TARGET,
-    look: (network, { value }) => `${value} has resumed. Watch its heartbeats reach its peers again.`,
-    why: (network, { value, millis }) =>
-      areUnited(network)
-        ? `After ${seconds(network.millis - millis)}, every peer that can reach ${value} saw it as alive.`
-        : undefined,
+    look: (network, { value }) => `${value} has resumed, and sends heartbeats again.`,
+    why: recoveryOf,
   },
   cut: {
     look: (network, { value }) =>
-      `A partition separates ${namesOf(value)} from any other node. See how each side views the other.`,
-    why: (network, { value }) => {
-      const across = opinionsAcross(network, value.split(","));
-      if (across.has("alive")) {
-        return undefined;
-      }
-      return across.has("dead")
-        ? "Each side has declared the other dead after losing contact. Publish a block, then heal the partition."
-        : "No unpaused node knows a running node on the other side.";
-    },
+      `A partition separates ${namesOf(value.split(","))} from any other node. See how each side views the other.`,
+    why: (network, { value, millis }) =>
+      opinionsAcross(network, value.split(",")).has("alive")
+        ? undefined
+        : `After ${seconds(network.millis - millis)}, no unpaused node saw a node on the other side as alive. ` +
+          "Publish a block, then heal the partition.",
   },
   heal: {
     kinds: (network) => reunionOf(network).kinds,
     look: (network) => reunionOf(network).look,
-    why: (network, { millis }) =>
-      areUnited(network)
-        ? `After ${seconds(network.millis - millis)}, the ${network.hanging.size > 0 ? "unpaused " : ""}nodes were ` +
-          "connected and had the same blocks as their peers."
-        : undefined,
+    why: recoveryOf,
   },
   forge: {
     topic: "forgery",
@@ -112,16 +98,9 @@ const EFFECTS = {
 const RESTART = {
   look: (network, { millis }) => {
     const started = network.running.filter(({ id }) => network.uptimeOf(id) <= network.millis - millis).length;
-    if (started === network.running.length) {
-      return "All nodes restart with the new setting and must rediscover each other.";
-    }
     return `The new setting starts or restarts ${started === 0 ? "no node" : plural(started, "node")}.`;
   },
-  why: (network) =>
-    areUnited(network)
-      ? `The nodes ${network.cutOff.length > 0 ? "on each side " : ""}are connected. Publish a block and see what ` +
-        "has changed."
-      : undefined,
+  why: (network, step) => sentences(unionOf(network, step), "Publish a block and see what has changed."),
 };
 
 export function effectOf(action) {
@@ -133,29 +112,20 @@ function lastNumber({ steps }) {
   return steps.filter(({ action }) => action === "publish").length;
 }
 
-function followedBy(outcome, sentence) {
-  return outcome && `${outcome}. ${sentence}`;
+/** Says by when the nodes were connected. Returns false until they also have the same blocks. */
+function unionOf(network, { millis }) {
+  const others = awakeNodes(network).some(({ name }) => reachable(network, name).length > 1);
+  const text = `After ${seconds(network.millis - millis)}, the nodes that can reach each other were connected.`;
+  return areUnited(network) && (others ? text : "No node can reach another one.");
 }
 
-/** Says how a node has caught up since the step that started it. */
-function returnOf(network, { value, millis }) {
-  const id = network.idOf(value);
-  if (![...network.state.views.get(id).members.values()].some(({ alive }) => alive)) {
-    return `${value} is running again, but has no peer that it can reach.`;
-  }
+function recoveryOf(network, step) {
+  return sentences(unionOf(network, step), ...censusOf(network));
+}
+
+/** Says which blocks a node has pulled since the step that started it. */
+function pullOf(network, { value, millis }) {
   const isPulled = (arrival) => arrival?.route === "pulled" && arrival.millis >= millis;
-  const pulled = [...network.state.blocks.values()].filter((block) => isPulled(block.arrivals.get(id)));
-  const blocks = pulled.length === 1 ? `block ${pulled[0].number}` : plural(pulled.length, "block");
-  const catchingUp = pulled.length > 0 ? `It pulled ${blocks} through anti-entropy.` : "It had no block to pull.";
-  return `${value} rejoined after ${seconds(network.millis - millis)}. ${catchingUp}`;
-}
-
-function timeout(network) {
-  return network.settings.timeout.replace("s", " s");
-}
-
-/** Lists the node names, or gives their count if there are more than two. */
-function namesOf(value) {
-  const names = value.split(",");
-  return names.length > 2 ? `${names.length} nodes` : names.join(" and ");
+  const pulled = [...network.state.blocks.values()].filter(({ arrivals }) => isPulled(arrivals.get(network.idOf(value))));
+  return pulled.length > 0 && `${value} pulled ${plural(pulled.length, "block")} through anti-entropy.`;
 }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { copiesOf, isPart } from "./copies.js";
+import { isPart } from "./copies.js";
 import { isRefused } from "./messages.js";
-import { LARGE_KILOBYTES } from "./rules.js";
-import { delay, nameOf, opinion, opinions } from "./state.js";
+import { delay, linksOf, nameOf, opinion, opinions } from "./state.js";
 
 /* Queries about the network that the captions are built from. */
 
@@ -27,9 +26,9 @@ export function lastDelay(network, block) {
   return Math.max(...network.running.map(({ id }) => delay(block, id) ?? 0));
 }
 
-/** Whether every node has a block, and no more copies are on their way. */
-export function hasSettled(network, number) {
-  return allHave(network, number) && !network.messages.isUnderway("block");
+/** Whether the nodes have a block, and no more copies are on their way. */
+export function hasSettled(network, number, nodes = network.running) {
+  return allHave(network, number, nodes) && !network.messages.isUnderway("block");
 }
 
 /** Returns the running, unpaused nodes on the same side of the partition as the given node. */
@@ -43,11 +42,8 @@ export function pullers(network, number) {
   return network.running.filter(({ id }) => arrivals(network, number).get(id)?.route === "pulled").length;
 }
 
-/** Whether a block was sent in parts. Until something has been sent, the settings decide. */
 export function isSplit(network, number) {
-  const copies = network.block(number) ? copiesOf(network, network.block(number)) : [];
-  const { strategy, size } = network.settings;
-  return copies.length > 0 ? copies.some(isPart) : strategy === "prefix-tree" && size >= LARGE_KILOBYTES;
+  return network.traces.ofBlock(number, network.millis).some(isPart);
 }
 
 const isAwake = (network, id) => !network.hanging.has(nameOf(network.state, id));
@@ -93,16 +89,11 @@ export function opinionsAcross(network, side) {
   );
 }
 
-/** Whether any link connects the two sides of the last partition. */
+/** Whether a link that is open at both ends connects the two sides of the last partition. */
 export function haveMet(network) {
-  const side = new Set(
-    network
-      .step("cut")
-      ?.value.split(",")
-      .map((name) => network.idOf(name)),
-  );
-  const isOther = (id) => network.state.views.has(id) && !side.has(id);
-  return [...side].some((id) => [...(network.state.views.get(id)?.links.values() ?? [])].some(isOther));
+  const side = (network.step("cut")?.value.split(",") ?? []).map((name) => network.idOf(name));
+  const crosses = (id, peer) => !side.includes(peer) && linksOf(network.state, peer).has(id);
+  return side.some((id) => [...linksOf(network.state, id)].some((peer) => crosses(id, peer)));
 }
 
 /**

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { effectOf } from "./effects.js";
-import { obstacleOf } from "./outcomes.js";
+import { sentences, standstillOf } from "./outcomes.js";
 
 /**
  * An outcome is shown no sooner than SHORTEST_MILLIS after the action, so that the user can read the first caption. The
- * page stops waiting for an outcome after LONGEST_MILLIS, and says what is missing.
+ * page stops waiting for an outcome after LONGEST_MILLIS, and describes the network.
  */
 const SHORTEST_MILLIS = 200;
 const LONGEST_MILLIS = 120_000;
@@ -24,6 +24,8 @@ export class Guide {
   scene;
   /** The most recently completed scene. */
   finished;
+  /** Whether the scene is playing with its own seed, settings and steps. */
+  isOwnRun = false;
   /** The time at which the nodes became ready. */
   #begin;
   /** The step being described when no scene is active. */
@@ -39,14 +41,16 @@ export class Guide {
   }
 
   /** Starts a new run, with a scene if one is given. */
-  begin(scene) {
+  begin(scene, isOwnRun = false) {
     this.leaveScene();
     this.scene = scene;
+    this.isOwnRun = isOwnRun;
     this.#said = [];
   }
 
   leaveScene() {
     this.#look = this.#why = "";
+    this.isOwnRun = false;
     this.scene = this.#begin = this.#told = undefined;
   }
 
@@ -90,10 +94,14 @@ export class Guide {
     return isOver;
   }
 
-  /** Returns what keeps the outcome from occurring, or "" if it is too early to say. */
-  #giveUp(since) {
+  /** Shows an outcome if there is one. If it is overdue, both captions say so, because no further step follows. */
+  #conclude(outcome, since) {
     const network = this.#network;
-    return network.planned === 0 && network.millis - since >= LONGEST_MILLIS ? obstacleOf(network, since) : "";
+    this.#why = outcome || "";
+    if (!outcome && network.planned === 0 && network.millis - since >= LONGEST_MILLIS) {
+      this.#look = "The expected outcome has not occurred.";
+      this.#why = standstillOf(network, since);
+    }
   }
 
   #playScene() {
@@ -109,7 +117,8 @@ export class Guide {
     }
     this.#look = this.scene.look(network);
     const waitingSince = Math.max(this.#begin, network.steps.at(-1)?.millis ?? 0);
-    this.#why = (!this.#next && this.scene.why(network, this.#begin)) || this.#giveUp(waitingSince);
+    const outcome = !this.#next && this.scene.why(network, this.#begin);
+    this.#conclude(sentences(outcome, this.isOwnRun && this.scene.lesson), waitingSince);
     if (this.#why) {
       this.finished = this.scene;
     }
@@ -144,7 +153,9 @@ export class Guide {
       return false;
     }
     const { why } = effectOf(step.action);
-    this.#why = why ? (why(this.#network, step) ?? this.#giveUp(step.millis)) : "";
+    if (why) {
+      this.#conclude(why(this.#network, step), step.millis);
+    }
     return this.#why !== "" && this.#network.planned === 0;
   }
 }

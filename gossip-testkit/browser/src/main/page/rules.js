@@ -16,9 +16,6 @@ const STRATEGIES = {
   flood: "flood",
 };
 
-/** The prefix tree splits blocks of at least this size. */
-export const LARGE_KILOBYTES = 64;
-
 /** The settings that are always visible. */
 const EXPERIMENTS = [
   { name: "strategy", label: "Spread blocks by", values: Object.keys(STRATEGIES), text: (value) => STRATEGIES[value] },
@@ -43,17 +40,17 @@ const RULES = [
 ];
 
 /** Says how a block has spread under the given settings, such as "random gossip with fan-out 3". */
-export function strategyText({ strategy, fanout, size }, isSplit) {
+export function strategyText({ strategy, fanout }, isSplit) {
   if (strategy === "fabric-push") {
     return `random gossip with fan-out ${fanout}`;
   }
   if (strategy === "flood") {
     return "flood";
   }
-  if (size < LARGE_KILOBYTES) {
-    return "gossip along a tree";
+  if (isSplit) {
+    return "split into parts";
   }
-  return isSplit ? "split into parts" : "sent whole";
+  return strategy === "prefix-tree-whole" ? "sent whole" : "gossip along a tree";
 }
 
 /** Lists the network conditions that differ from the defaults, such as ["33% loss"]. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { copiesOf } from "./copies.js";
+import { bytesOf, copiesOf } from "./copies.js";
 import {
   allHave,
   areUnited,
@@ -9,14 +9,12 @@ import {
   isDeadForOthers,
   isSplit,
   lastDelay,
-  pullers,
   reachable,
   seconds,
   since,
   verdicts,
 } from "./facts.js";
-import { copies, detectionOf, refusalOf, reunionOf, spreadOf, success, usesTree } from "./outcomes.js";
-import { LARGE_KILOBYTES } from "./rules.js";
+import { copies, detectionOf, pullsOf, refusalOf, reunionOf, sentences, solitudeOf, spreadOf } from "./outcomes.js";
 import { durationText, nameOf, plural } from "./state.js";
 
 /*
@@ -25,8 +23,9 @@ import { durationText, nameOf, plural } from "./state.js";
  * id, title   the name in links, and the label of the button
  * settings    the initial settings that differ from the defaults. The user can override them.
  * steps       a list of {action, value(), isDue()}. A step has the same effect in a scene as in a script.
- * look, why   functions that return captions: what to watch, and why the outcome occurred. why also receives the
- *             scene's start time, and returns undefined until the outcome is known.
+ * look, why   functions that return captions: what to watch, and the outcome. why also receives the scene's start
+ *             time, and returns undefined until the outcome is known. Neither infers a cause (see outcomes.js).
+ * lesson      an explanation of the outcome. It is shown only for the scene's own run, which CaptionsTest checks.
  * topic       what the drawing is about (see drawing.js), if not blocks
  * member      a function that returns the node whose heartbeat or timeouts are shown
  * kinds       a function that returns the message kinds to show, if not blocks
@@ -40,6 +39,7 @@ import { durationText, nameOf, plural } from "./state.js";
  */
 
 const AT_ONCE = () => true;
+const LATE_IN_INTERVAL = 0.9;
 const COURIER = "org1-peer0";
 const PUBLISH = { action: "publish", value: () => COURIER, isDue: AT_ONCE };
 
@@ -87,6 +87,7 @@ export const SCENES = [
     steps: [PUBLISH],
     look: () => `The orderer gives ${COURIER} a new block. Watch the nodes gossip it from peer to peer.`,
     why: (network) => spreadOf(network, 1),
+    lesson: "All nodes use the same tree, so each one gets exactly one copy.",
   },
   {
     id: "epidemic",
@@ -99,6 +100,7 @@ export const SCENES = [
           "Change the fan-out and compare."
         : "Compare this way of spreading the block with random gossip.",
     why: (network) => spreadOf(network, 1),
+    lesson: "A tree needs only 7 copies.",
   },
   {
     id: "loss",
@@ -138,7 +140,8 @@ export const SCENES = [
       const load = isSplit(network, 1) ? plural(count, "part") : copies(count);
       return `${stopped} forwarded ${load} of block 1 and has now stopped. See how block 2 spreads without it.`;
     },
-    why: (network) => (hasSettled(network, 2) ? `${success(network, 2)}. ${replacementOf(network)}` : undefined),
+    why: (network) => spreadOf(network, 2),
+    lesson: "The tree skips dead nodes, so other nodes took over the forwarding.",
   },
   {
     id: "partition",
@@ -151,21 +154,21 @@ export const SCENES = [
       { action: "heal", value: () => "", isDue: (network) => isAtCut(network) && since(network, "publish") > 400 },
     ],
     before: (network) => justBefore(network.step("heal")),
-    annotate: (network) => ({
-      title: network.step("heal") ? "After the partition has healed" : "During a network partition",
-    }),
+    annotate: (network) =>
+      network.step("cut") && {
+        title: network.step("heal") ? "After the partition has healed" : "During a network partition",
+      },
     look: (network) => {
       if (network.step("heal")) {
-        return allHave(network, 1)
-          ? "The partition kept block 1 from one side until it healed."
-          : reunionOf(network).look;
+        return reunionOf(network).look;
       }
       return isAtCut(network)
-        ? `Block 1 has reached only ${arrivals(network, 1).size} of ${plural(network.running.length, "node")}. ` +
+        ? `Block 1 has reached ${arrivals(network, 1).size} of ${plural(network.running.length, "node")}. ` +
             "Nothing crosses the partition."
-        : `A partition splits the network in two. See how far block 1 spreads from ${COURIER}.`;
+        : `In this scene, a partition splits the network in two. See how far block 1 spreads from ${COURIER}.`;
     },
     why: (network) => (allHave(network, 1) ? recoveryOf(network) : undefined),
+    lesson: "The two sides had to reconnect first.",
   },
   {
     id: "large",
@@ -179,14 +182,16 @@ export const SCENES = [
     ],
     before: (network) => justBefore(splitting(network)),
     look: (network) => {
-      if (isSplit(network, splitting(network) ? 2 : 1)) {
-        return "Now the publisher splits the block and sends each peer different parts, which the peers exchange.";
+      const { number } = network.newest ?? {};
+      if (isSplit(network, number)) {
+        return `The publisher splits block ${number} and sends each peer different parts, which the peers exchange.`;
       }
       return splitting(network)
-        ? "Now the nodes may split large blocks. See whether they split block 2."
-        : "A node cannot forward a block until it has all of it. Until then, only the publisher is uploading.";
+        ? "The nodes have restarted, and may now split large blocks."
+        : "A node cannot forward a whole block until it has all of it. See how much each node uploads.";
     },
-    why: (network) => (hasSettled(network, 2) ? comparisonOfSizes(network) : undefined),
+    why: (network) => (hasSettled(network, 2) ? `${uploadOf(network, 1)} ${uploadOf(network, 2)}` : undefined),
+    lesson: "The publisher uploads most copies of a whole block, whereas all nodes upload parts.",
   },
   {
     id: "organizations",
@@ -197,17 +202,8 @@ export const SCENES = [
       settings.orgs === "1"
         ? "There is only one organization. Choose more and compare."
         : "Several organizations share one ledger. See where each organization gets the block.",
-    why: (network) => {
-      const { orgs, hidden } = network.settings;
-      if (orgs === "1" || !hasSettled(network, 1)) {
-        return spreadOf(network, 1);
-      }
-      return (
-        `${success(network, 1)}. One node in each organization gets it from the orderer, because blocks are pushed ` +
-        "only within an organization." +
-        (hidden === "0" ? " A node that falls behind can still request them from another one." : "")
-      );
-    },
+    why: (network) => sentences(spreadOf(network, 1), "Blocks are pushed only within an organization."),
+    lesson: "One node in each organization therefore got the block from the orderer.",
   },
   {
     id: "heartbeat",
@@ -222,12 +218,7 @@ export const SCENES = [
       "spread by gossip and refill them.",
     why: (network, begin) => {
       const heartbeat = network.heartbeat(COURIER);
-      const isOver = heartbeat?.published >= begin && hasDiedDown(network, heartbeat);
-      return isOver
-        ? `${heartbeat.arrivals.size} of ${plural(network.running.length, "node")} knew within ` +
-            `${durationText(lastDelay(network, heartbeat))} that ${COURIER} is alive. With a fan-out of ` +
-            `${network.settings.fanout}, that took ${copies(heartbeat.copies.length)}.`
-        : undefined;
+      return heartbeat?.published >= begin ? pathOf(network, heartbeat) : undefined;
     },
   },
   {
@@ -247,11 +238,12 @@ export const SCENES = [
       `${network.step("pause")?.value ?? "A node"} is paused, and ${network.settings.loss}% of messages are lost. ` +
       "The failure detector declares a node dead when its timeout runs out. Watch the rings.",
     why: (network) => {
-      const detection = detectionOf(network, network.step("pause"));
-      return detection && (wronglyDead(network) || since(network, "pause") > 30_000)
-        ? `${detection}. ${mistakeOf(network)}. A longer timeout is safer but slower.`
-        : undefined;
+      const pause = network.step("pause");
+      const detection = (wronglyDead(network) || since(network, "pause") > 30_000) && detectionOf(network, pause);
+      const rule = "A longer timeout is safer but slower.";
+      return solitudeOf(network, pause.value) || sentences(detection, mistakeOf(network), rule);
     },
+    lesson: "Here, lost heartbeats caused the false positive.",
   },
   {
     id: "forgery",
@@ -267,19 +259,6 @@ export const SCENES = [
   },
 ];
 
-/** Says how block 2 got around the node that has stopped. */
-function replacementOf(network) {
-  const { value: stopped } = network.step("stop");
-  const pulled = pullers(network, 2);
-  if (pulled > 0) {
-    return `${plural(pulled, "node")} pulled it through anti-entropy.`;
-  }
-  if (!usesTree(network)) {
-    return `Without a fixed route, no node depended on ${stopped}.`;
-  }
-  return `The tree skips dead nodes${forwardedBy(network, stopped) > 0 ? `, so others took over for ${stopped}` : ""}.`;
-}
-
 /** Says how block 1 reached the other side of the healed partition. */
 function recoveryOf(network) {
   const healed = network.step("heal").millis;
@@ -289,44 +268,41 @@ function recoveryOf(network) {
   }
   const time = seconds(Math.max(...late.map(({ millis }) => millis)) - healed);
   const who = late.length === 1 ? "the other node" : `the ${late.length} other nodes`;
-  const way = late.some(({ route }) => route === "pulled") ? "anti-entropy filled the gap" : "the block was pushed";
-  return `After ${time}, ${who} had block 1 too. The two sides had to reconnect, and then ${way}.`;
+  return sentences(`After ${time}, ${who} had block 1 too.`, pullsOf(network, 1));
 }
 
-/** Compares the times of blocks 1 and 2, and names the cause of the difference as far as it is known. */
-function comparisonOfSizes(network) {
-  const [first, second] = [1, 2].map((number) => lastDelay(network, network.block(number)));
-  if (isSplit(network, 1) || !isSplit(network, 2)) {
-    const isSmall = network.settings.size < LARGE_KILOBYTES;
-    const whole = isSmall ? `Blocks smaller than ${LARGE_KILOBYTES} KB are not split.` : "Block 2 was not split.";
-    const how = isSplit(network, 2) ? "Both were split into parts." : whole;
-    return `The blocks took ${durationText(first)} and ${durationText(second)}. ${how}`;
-  }
-  const result = `The whole block took ${durationText(first)} and the split block ${durationText(second)}.`;
-  const pulled = [2, 1].find((number) => pullers(network, number) > 0);
-  if (pulled) {
-    return `${result} ${plural(pullers(network, pulled), "node")} pulled block ${pulled} through anti-entropy.`;
-  }
-  if (network.settings.bandwidth === "0") {
-    return `${result} Parts pay off only if the bandwidth is limited.`;
-  }
-  return `${result} ${second < first ? "With parts, all nodes upload at the same time." : "The parts saved no time."}`;
+/** Says how long a block took, and how much of it the nodes uploaded that got it from the orderer. */
+function uploadOf(network, number) {
+  const block = network.block(number);
+  const sent = copiesOf(network, block);
+  const bytes = (some) => some.reduce((sum, copy) => sum + bytesOf(copy), 0);
+  const share = bytes(sent.filter(({ from }) => !block.arrivals.get(from)?.from)) / bytes(sent);
+  const upload = sent.length > 0 ? `, with ${Math.round(100 * share)}% of the bytes sent by its publisher` : "";
+  const time = durationText(lastDelay(network, block));
+  return `${isSplit(network, number) ? "Split" : "Whole"} block ${number} took ${time}${upload}.`;
 }
 
-/** Says whether a running node has been declared dead since the pause, and why. */
+/** Says whether a running node has been declared dead since the pause. */
 function mistakeOf(network) {
   const { value: paused, millis } = network.step("pause");
   const mistakes = network.deathsSince(millis).filter(({ peer }) => peer !== network.idOf(paused));
   const mistake = mistakes.findLast(({ peer }) => peer === network.idOf(wronglyDead(network))) ?? mistakes.at(-1);
-  if (!mistake) {
-    return "There was no false positive";
-  }
-  const missed = network.settings.loss === "0" ? "Late heartbeats" : "Lost heartbeats";
-  const cause = mistake.reason === "silent" ? missed : "A failed connection";
-  return `${cause} also got ${nameOf(network.state, mistake.peer)} declared dead: a false positive`;
+  return mistake
+    ? `${nameOf(network.state, mistake.peer)} was also declared dead, although it was running: a false positive.`
+    : "There was no false positive.";
 }
 
-/** Whether all copies of a heartbeat have arrived, and the nodes have had time to forward it. */
-function hasDiedDown(network, heartbeat) {
-  return heartbeat.copies.every(({ arrival }) => arrival + 20 < network.millis);
+/**
+ * Says how far a heartbeat has spread. Returns undefined until every receiver has forwarded it and all copies have
+ * arrived, or until the next heartbeat is about to replace it.
+ */
+function pathOf(network, { arrivals: known, copies: sent, published }) {
+  const flying = sent.filter(({ arrival }) => arrival > network.millis).length;
+  const isOver = flying === 0 && [...known.keys()].every((id) => sent.some(({ from }) => from === id));
+  const age = network.millis - published;
+  return sentences(
+    (isOver || age > LATE_IN_INTERVAL * 1000 * parseFloat(network.settings.heartbeat)) &&
+      `After ${seconds(age)}, the heartbeat had reached ${known.size} of ${plural(network.running.length, "node")}.`,
+    `The nodes had sent ${copies(sent.length)}${flying > 0 ? `, with ${flying} still in flight` : ""}.`,
+  );
 }

@@ -62,11 +62,11 @@ export class Session {
     this.#listener = listener;
   }
 
-  /** The script for a link to the run, including the steps that are still to come. */
+  /** The script for a link to the run, including the steps that are still to come. A scene repeats its own steps. */
   get script() {
-    const { network, player, pending } = this;
+    const { network, guide, player, pending } = this;
     if (pending.length === 0) {
-      return network.planned > 0 ? this.#opened : network.script;
+      return network.planned > 0 || guide.isOwnRun ? this.#opened : network.script;
     }
     let millis = player.hurryEnd;
     const steps = stepsOf(network.planned > 0 ? this.#opened : network.script).filter((step) => step.millis <= millis);
@@ -133,11 +133,12 @@ export class Session {
     const script = scriptOf(this.#seed, steps);
     const { network } = this;
     if (script === network.script && network.planned === 0 && network.end <= READY_MILLIS) {
+      this.#opened = script;
       this.#show(READY_MILLIS, true);
     } else {
       this.#open(script, READY_MILLIS, true);
     }
-    this.guide.begin(scene);
+    this.guide.begin(scene, this.#seed === "seed=1" && Object.keys(this.#chosen).length === 0);
   }
 
   #open(script, ready, isPlaying) {

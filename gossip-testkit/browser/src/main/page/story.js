@@ -14,6 +14,12 @@ const CAPTION_MILLIS = 1000;
 
 const $ = (id) => document.getElementById(id);
 
+/** Returns the two captions that the page shows, as {look, why}. */
+export function captionsOf({ guide, pending }) {
+  const { scene, look, why } = guide.caption;
+  return { look: look || (scene || pending.length > 0 ? "The nodes are discovering each other." : WELCOME), why };
+}
+
 /** Shows the scene buttons, the captions, and whatever the user is waiting for. */
 export class Story {
   #session;
@@ -59,10 +65,9 @@ export class Story {
   }
 
   #showCaption() {
-    const { guide, pending } = this.#session;
-    const { scene, look, why } = guide.caption;
+    const { look, why } = captionsOf(this.#session);
     const before = $("story").textContent;
-    setText($("look"), look || (scene || pending.length > 0 ? "The nodes are discovering each other." : WELCOME));
+    setText($("look"), look);
     setText($("why"), why);
     if ($("story").textContent !== before) {
       this.#captionChanged = performance.now();

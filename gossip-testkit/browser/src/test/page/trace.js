@@ -31,7 +31,7 @@ export function trace() {
       ...Object.fromEntries(["node", "peer", "to"].map((key) => [key, names.get(event[key])])),
     }));
   const lives = named(ofType("started", "stopped"));
-  const { script, settings, millis } = JSON.parse(simulator.state());
+  const { script, settings, millis, cutOff } = JSON.parse(simulator.state());
   const steps = [...script.matchAll(/&([\d.]+)s=(\w+):?([^&]*)/g)].map(([, at, action, value]) => ({
     millis: Math.round(1000 * at),
     action,
@@ -41,11 +41,19 @@ export function trace() {
   const carries = ({ kind, content }, number) =>
     kind === "block" && `${content.block ?? content.blocks}`.split(/\D+/).includes(`${number}`);
   const startOf = (name) => lives.findLast(({ node }) => node === name).millis;
+  const isRunning = (name) => lives.findLast(({ node }) => node === name).type === "started";
+  const isIncluded = (name) => {
+    const [org, peer] = name.match(/\d+/g).map(Number);
+    return org <= settings.orgs && peer < settings.nodes;
+  };
   return {
     millis,
     settings,
     steps,
-    running: [...names.values()].filter((name) => lives.findLast(({ node }) => node === name).type === "started"),
+    cutOff,
+    startOf,
+    running: [...names.values()].filter(isRunning),
+    stopped: [...names.values()].filter((name) => isIncluded(name) && !isRunning(name)),
     isPaused: (name) => {
       const last = steps.findLast(({ action, value }) => ["pause", "resume"].includes(action) && value === name);
       return last?.action === "pause" && last.millis >= startOf(name);
@@ -57,6 +65,12 @@ export function trace() {
       ),
     copies: (number) => messages.filter((one) => carries(one, number) && one.content.part === undefined),
     parts: (number) => messages.filter((one) => carries(one, number) && one.content.part !== undefined),
+    heartbeats: (author) => messages.filter(({ kind, content }) => kind === "heartbeat" && content.author === author),
+    /** The open ends of the links between running nodes. */
+    links: () =>
+      [...new Map(named(ofType("link", "unlink")).map((one) => [`${one.node} ${one.link}`, one])).values()].filter(
+        ({ type, node, peer, millis: at }) => type === "link" && isRunning(node) && isRunning(peer) && at >= startOf(node),
+      ),
     deaths: () => named(ofType("dead")),
     /** The last event in which a node, since it has started, changed its mind about a peer. */
     verdict: (name, member) =>

@@ -88,8 +88,51 @@ class ExperimentsTest {
 
     String run = "3s=publish:org1-peer0&3.01s=cut:org1-peer1&3.01s=cut:org1-peer1,org1-peer2";
     assertThat(String.valueOf(link)).endsWith(run);
-    page.awaitText("why", "Each side has declared the other dead");
+    page.awaitText("why", "no unpaused node saw a node on the other side");
     assertThat(String.valueOf(page.evaluate("location.hash"))).endsWith(run);
+  }
+
+  @Test
+  void linkOfTwoActionsDuringARepetitionGivesTheSameTrace() {
+    finish(SMALL + "&scene=relay");
+    page.evaluate(
+        """
+        set('time', 2);
+        $('cut').click();
+        $('stop').click();
+        """);
+    page.awaitText("why", "declared org1-peer0 dead");
+    String fragment = String.valueOf(page.evaluate("$('copy-link').click(); location.hash"));
+    String command = command();
+
+    finish(fragment);
+
+    assertThat(command()).isEqualTo(command);
+  }
+
+  /** Returns the command that repeats the run, and the run's trace hash. */
+  private static String command() {
+    page.evaluate("$('copy-command').click()");
+    page.awaitText("copied", "trace");
+    return page.evaluate("$('copied-text').value") + page.text("copied").replaceFirst(".*with", "");
+  }
+
+  @Test
+  void nodeMenuHasRoomForTheLongestNameInAWideFont() {
+    open("#0s=nodes:3");
+    page.awaitText("target", "org1-peer2");
+
+    Object spare =
+        page.evaluate(
+            """
+            document.body.style.fontFamily = 'DejaVu Sans, Verdana, monospace';
+            $('target').add(new Option('org3-peer31'));
+            window.actual = $('target').offsetWidth;
+            $('target').style.width = 'max-content';
+            actual - $('target').offsetWidth
+            """);
+
+    assertThat((Integer) spare).isNotNegative();
   }
 
   @Test
@@ -113,12 +156,13 @@ class ExperimentsTest {
   }
 
   @Test
-  void longDelayMakesTheBlockLateOrIsNamedAsTheObstacle() {
+  void longDelayMakesTheBlockLateOrEndsTheWaitInBothCaptions() {
     finish(SMALL + "&0s=delay:2s&scene=publish");
     assertThat(page.text("why")).containsPattern("reached all 4 nodes in [2-9]\\.\\d s");
 
     finish(SMALL + "&0s=delay:2s&scene=partition");
-    assertThat(page.text("why")).contains("With this delay, a new connection times out");
+    assertThat(page.text("look")).isEqualTo("The expected outcome has not occurred.");
+    assertThat(page.text("why")).contains("4 nodes did not see every reachable peer as alive");
   }
 
   @Test
@@ -198,9 +242,9 @@ class ExperimentsTest {
   void restartedNodeIsSaidToHavePulledTheBlock() {
     open(SMALL + "&3s=stop:org1-peer2&4s=publish:org1-peer0&20s=start:org1-peer2");
 
-    page.awaitText("why", "rejoined");
+    page.awaitText("why", "were connected");
 
-    assertThat(page.text("why")).endsWith("It pulled block 1 through anti-entropy.");
+    assertThat(page.text("why")).contains("org1-peer2 pulled 1 block through anti-entropy.");
   }
 
   private static void open(String fragment) {

@@ -216,8 +216,8 @@ class LectureHallTest {
       slides.add(slideAfter("PageDown"));
     }
     assertThat(slides).doesNotHaveDuplicates();
-    assertThat(slides.get(0)).contains("A partition splits the network");
-    assertThat(slides.get(1)).contains("only 2 of 4 nodes");
+    assertThat(slides.get(0)).contains("a partition splits the network");
+    assertThat(slides.get(1)).contains("reached 2 of 4 nodes");
     assertThat(slides.get(2)).contains("The partition has healed");
 
     for (String slide : slides.reversed().subList(1, slides.size())) {
@@ -227,7 +227,7 @@ class LectureHallTest {
       assertThat(slideAfter("Enter")).isEqualTo(slide);
     }
 
-    assertThat(slideAfter("PageDown")).contains("A node cannot forward a block");
+    assertThat(slideAfter("PageDown")).contains("A node cannot forward a whole block");
     keyboard.use("#back");
     assertThat(slideAfter("Enter")).isEqualTo(slides.getLast());
     assertThat(slideAfter("Enter")).isEqualTo(slides.get(slides.size() - 2));

@@ -32,16 +32,16 @@ class ScenesTest {
   private static Chromium page;
 
   static {
-    ENDS.put("publish", "Block 1 reached all 8 nodes in \\d+ ms.*7 copies were enough.");
-    ENDS.put("epidemic", "Block 1 reached all 8 nodes .*A tree needs only 7.*");
+    ENDS.put("publish", "Block 1 reached all 8 nodes in \\d+ ms, with 7 copies.*exactly one copy.");
+    ENDS.put("epidemic", "Block 1 reached all 8 nodes .*A tree needs only 7 copies.");
     ENDS.put("loss", "Block 1 reached all 8 nodes in .* were lost.*");
-    ENDS.put("relay", "Block 2 reached all 7 nodes in \\d+ ms.*took over for org1-peer\\d.");
+    ENDS.put("relay", "Block 2 reached all 7 nodes in \\d+ ms.*took over the forwarding.");
     ENDS.put("partition", "After [\\d.]+ s, the 4 other nodes had block 1 too.*");
-    ENDS.put("large", "The whole block took [\\d.]+ s and the split block \\d+ ms.*");
-    ENDS.put("organizations", "Block 1 reached all 12 nodes .*gets it from the orderer.*");
-    ENDS.put("heartbeat", "\\d of 8 nodes knew within \\d+ ms.*");
+    ENDS.put("large", "Whole block 1 took [\\d.]+ s.*Split block 2 took \\d+ ms.*upload parts.");
+    ENDS.put("organizations", "Block 1 reached all 12 nodes .*got the block from the orderer.");
+    ENDS.put("heartbeat", ".* had reached 8 of 8 nodes. The nodes had sent 24 copies.");
     ENDS.put("timeout", "Every peer declared org1-peer6 dead within .* when its timeout ran out.*");
-    ENDS.put("forgery", "All 7 recipients rejected it because org1-peer3 did not sign it.*");
+    ENDS.put("forgery", "All 7 recipients rejected it.*its author's signature.*");
   }
 
   /** The text of each scene's final figures and legend. The legend lists only what was drawn. */
@@ -177,8 +177,8 @@ class ScenesTest {
     open("");
     page.evaluate("document.querySelector('" + button("partition") + "').click()");
     page.evaluate("document.getElementById('publish').click()");
-    page.awaitText("why", "7 copies were enough");
-    assertThat(page.text("look")).startsWith("org1-peer0 publishes block 1");
+    page.awaitText("why", "with 7 copies");
+    assertThat(page.text("look")).startsWith("The orderer sends block 1 to org1-peer0");
 
     page.evaluate("document.querySelector('#nodes tr:nth-child(6) button').click()");
     page.awaitText("viewer-name", "View from org1-peer5");
@@ -279,7 +279,9 @@ class ScenesTest {
     open("#seed=1&0s=strategy:fabric-push&3s=publish:org1-peer0&scene=epidemic&node=org1-peer3");
     hurry();
 
-    assertEnd("epidemic");
+    page.awaitText("why", "Block 1 reached all 8 nodes");
+    assertThat(page.text("look")).startsWith("In classic gossip");
+    assertThat(page.text("why")).as("the link has its own steps").doesNotContain("A tree needs");
   }
 
   private static void finish(String scene) {
