@@ -39,7 +39,8 @@ class FailureDetectorTest {
 
     assertThat(slowest)
         .withFailMessage(
-            "the slowest detection took %s ms, but the limit is 9 s", slowest.toMillis())
+            "the slowest detection took %s ms, but the rules allow a much faster one",
+            slowest.toMillis())
         .isLessThanOrEqualTo(Duration.ofSeconds(9));
   }
 

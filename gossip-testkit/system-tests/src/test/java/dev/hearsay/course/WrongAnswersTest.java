@@ -49,7 +49,8 @@ class WrongAnswersTest {
           1.2  | if (!hops.containsKey(sent.receiver())) | if (true) | peer4, you recorded peer7 instead of nothing
           2.1  | ofSeconds(2) | ofSeconds(1) | at most one heartbeat every 2 s
           2.1  | ofSeconds(8) | ofSeconds(2) | 1 s longer than the interval
-          2.1  | ofSeconds(8) | ofSeconds(10) | the limit is 9 s
+          2.1  | ofSeconds(8) | ofSeconds(10) | the rules allow a much faster one
+          2.2  | ofSeconds(8) | ofSeconds(3) | false positives in total
           2.2  | ofSeconds(8) | ofMillis(8_500) | whole number of seconds
           2.2  | ofSeconds(8) | ofSeconds(12) | 11 s has no false positives either
           3.1  | fanOut / (nodes - 1.0) | 3 / 7.0 | missed(5, 1, 2) is off
