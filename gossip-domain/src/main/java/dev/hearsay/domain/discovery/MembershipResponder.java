@@ -97,7 +97,8 @@ final class MembershipResponder {
           .add(
               Rejection.OVERLOADED,
               requester.pkiId(),
-              "too many membership requests; its pullInterval may be too short");
+              "too many membership requests at once; this is harmless after a pause, but if it"
+                  + " continues, check the peer's pullInterval");
       return;
     }
     Endpoint endpoint =

@@ -147,7 +147,8 @@ class ExplainedMistakesTest extends SimulatedChannelFixture {
         row(
             "too many membership requests",
             ExplainedMistakesTest::floodWithMembershipRequests,
-            "overloaded (too many membership requests; its pullInterval may be too short)"));
+            "overloaded (too many membership requests at once; this is harmless after a pause, but"
+                + " if it continues, check the peer's pullInterval)"));
   }
 
   private static Arguments row(String name, Consumer<ExplainedMistakesTest> mistake, String text) {

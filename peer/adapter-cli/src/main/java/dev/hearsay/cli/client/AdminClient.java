@@ -51,8 +51,7 @@ import org.jspecify.annotations.Nullable;
 /** A client for the admin API of a running node. */
 public final class AdminClient implements AutoCloseable {
   private static final String DATA = "data: ";
-  private static final String CHECK_ADDRESS =
-      "; pass the hearsay.adminAddress of a running node to --admin";
+  private static final String CHECK_ADDRESS = "; pass the hearsay.adminAddress of a running node ";
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -74,6 +73,9 @@ public final class AdminClient implements AutoCloseable {
 
   /** The address of the latest request, or null if the node's name has none. */
   private volatile @Nullable InetAddress tried;
+
+  /** How the command takes the node's address, for the advice in error messages. */
+  private volatile String addressSyntax = "to --admin";
 
   /** A value for {@link AdminProof#HEADER}, and the only address to which it may be sent. */
   private record Proof(Endpoint server, String header) {}
@@ -116,6 +118,12 @@ public final class AdminClient implements AutoCloseable {
     this.node = node;
     this.scheme = scheme;
     this.http = client.version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
+  }
+
+  /** Sets how the command takes the node's address, such as {@code "as HOST:PORT"}. */
+  public AdminClient withAddressSyntax(String syntax) {
+    addressSyntax = syntax;
+    return this;
   }
 
   /**
@@ -212,7 +220,7 @@ public final class AdminClient implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       String reason = PrintableText.of(String.valueOf(e.getMessage()));
       throw new AdminException(
-          node + " sent a malformed response (" + reason + ")" + CHECK_ADDRESS, e);
+          node + " sent a malformed response (" + reason + ")" + CHECK_ADDRESS + addressSyntax, e);
     }
   }
 
@@ -319,7 +327,8 @@ public final class AdminClient implements AutoCloseable {
     try {
       return new URI(url).parseServerAuthority();
     } catch (URISyntaxException e) {
-      throw new AdminException(url + " is not a valid URL; check --admin and the channel name", e);
+      throw new AdminException(
+          url + " is not a valid URL; check the address and the channel name", e);
     }
   }
 
@@ -350,7 +359,7 @@ public final class AdminClient implements AutoCloseable {
     String advice =
         FailureText.root(cause) instanceof UnsupportedAddressTypeException
             ? ": " + FailureText.rootCause(cause)
-            : CHECK_ADDRESS;
+            : CHECK_ADDRESS + addressSyntax;
     return new AdminException.Unavailable("no node responds at " + triedEndpoint() + advice, cause);
   }
 
@@ -363,7 +372,12 @@ public final class AdminClient implements AutoCloseable {
 
   private AdminException tooLong(ProtocolException cause) {
     return new AdminException(
-        node + " is not a node: it responded with " + cause.getMessage() + CHECK_ADDRESS, cause);
+        node
+            + " is not a node: it responded with "
+            + cause.getMessage()
+            + CHECK_ADDRESS
+            + addressSyntax,
+        cause);
   }
 
   private Map<String, Object> parse(String json) {

@@ -81,7 +81,8 @@ public final class MapCommand extends BaseCommand {
   }
 
   private AdminClient connect(String address) {
-    return TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, commandLine()), tls);
+    return TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, commandLine()), tls)
+        .withAddressSyntax("as HOST:PORT");
   }
 
   /**
