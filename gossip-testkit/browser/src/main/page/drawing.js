@@ -59,7 +59,8 @@ export function curveOfBlock(network, block, name = block.name) {
   const { cutOff } = network.periodAt(block.published ?? network.millis);
   const partition = cutOff.length > 0 ? ", partition" : "";
   const details = block.isHeartbeat ? "" : ` (${circumstancesOf(network, block)}${partition})`;
-  return curveOf(block, network.running.length, name + details);
+  const arrivals = new Map([...block.arrivals].filter(([id]) => network.state.views.has(id)));
+  return curveOf({ ...block, arrivals }, network.running.length, name + details);
 }
 
 function blockTopic(network) {
@@ -93,7 +94,8 @@ function spread(network, block, title) {
     arrows: arrowsOfCopies(network, block),
     notes: notesOfSpread(network, block),
     title,
-    result: running.length > 0 ? `Reached ${times.length} of ${plural(running.length, "node")}${time}` : "No node is running",
+    result:
+      running.length > 0 ? `Reached ${times.length} of ${plural(running.length, "node")}${time}` : "No node is running",
     detail: copiesText(countCopies(network, block)),
   };
 }

@@ -33,7 +33,8 @@ const EFFECTS = {
     ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) => `${value} has stopped.`,
     why: (network, step) =>
-      solitudeOf(network, step.value) || sentences(detectionOf(network, step), "Publish a block and see how it spreads."),
+      solitudeOf(network, step.value) ||
+      sentences(detectionOf(network, step), "Publish a block and see how it spreads."),
   },
   start: {
     look: (network, { value }) => `${value} is restarting. A node has to rediscover its peers before it can catch up.`,
@@ -126,6 +127,8 @@ function recoveryOf(network, step) {
 /** Says which blocks a node has pulled since the step that started it. */
 function pullOf(network, { value, millis }) {
   const isPulled = (arrival) => arrival?.route === "pulled" && arrival.millis >= millis;
-  const pulled = [...network.state.blocks.values()].filter(({ arrivals }) => isPulled(arrivals.get(network.idOf(value))));
+  const pulled = [...network.state.blocks.values()].filter(({ arrivals }) =>
+    isPulled(arrivals.get(network.idOf(value))),
+  );
   return pulled.length > 0 && `${value} pulled ${plural(pulled.length, "block")} through anti-entropy.`;
 }

@@ -69,7 +69,10 @@ export function censusOf(network) {
     (holders.length === 1 && `Only ${holders[0].name} has`) ||
     `${holders.length} of ${running.length} running nodes have`;
   return [
-    are(stopped.map(({ name }) => name), "stopped"),
+    are(
+      stopped.map(({ name }) => name),
+      "stopped",
+    ),
     are([...network.hanging], "paused"),
     newest && `${who} block ${newest.number}.`,
   ];

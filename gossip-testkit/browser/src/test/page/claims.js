@@ -67,7 +67,9 @@ const forged = (run) => run.forged(last(run, "forge").millis);
 function strangers(run) {
   const orgOf = (name) => /\d+/.exec(name)[0];
   const isHidden = (a, b) => orgOf(a) !== orgOf(b) && [a, b].map(orgOf).includes(run.settings.hidden);
-  return awake(run).filter((name) => reachable(run, name).some((peer) => !isHidden(name, peer) && !sees(run, name, peer)));
+  return awake(run).filter((name) =>
+    reachable(run, name).some((peer) => !isHidden(name, peer) && !sees(run, name, peer)),
+  );
 }
 
 function areJudges(run, name, count, peers) {
@@ -81,7 +83,9 @@ function wereLost(run, { node, peer, millis }) {
   const from = millis - 1000 * parseFloat(run.settings.timeout);
   const copies = run.heartbeats(peer).filter((copy) => copy.to === node && from < copy.millis && copy.millis < millis);
   const isNew = ({ content }) =>
-    !run.heartbeats(peer).some((old) => old.millis <= from && old.content["sequence number"] === content["sequence number"]);
+    !run
+      .heartbeats(peer)
+      .some((old) => old.millis <= from && old.content["sequence number"] === content["sequence number"]);
   return copies.some(isNew) && copies.filter(isNew).every(({ lost }) => lost);
 }
 
@@ -146,8 +150,14 @@ const SETTINGS = [
   ["Each node can now upload (\\d+) Mbit/s", ({ settings }, n, rate) => rate === settings.bandwidth],
   ["There is only one organization", ({ settings }) => settings.orgs === "1"],
   ["Several organizations share one ledger", ({ settings }) => settings.orgs > 1],
-  ["A peer declares a node dead after ([\\d.]+) s of silence", ({ settings }, n, time) => `${time}s` === settings.timeout],
-  ["The nodes have restarted, and may now split large blocks", (run) => run.steps.some(({ action, millis }) => action === "strategy" && millis > 0)],
+  [
+    "A peer declares a node dead after ([\\d.]+) s of silence",
+    ({ settings }, n, time) => `${time}s` === settings.timeout,
+  ],
+  [
+    "The nodes have restarted, and may now split large blocks",
+    (run) => run.steps.some(({ action, millis }) => action === "strategy" && millis > 0),
+  ],
   [
     "The new setting starts or restarts (no|\\d+) nodes?",
     (run, n, count) =>
@@ -168,12 +178,12 @@ const BLOCKS = [
   ],
   [
     `${COPIES} (?:was|were) redundant`,
-    (run, n, count) => +count <= run.copies(n).filter(({ lost }) => !lost).length - (run.parts(n).length ? 0 : forwarded(run, n)),
+    (run, n, count) =>
+      +count <= run.copies(n).filter(({ lost }) => !lost).length - (run.parts(n).length ? 0 : forwarded(run, n)),
   ],
   [
     `${COPIES} (?:was|were) lost`,
-    (run, n, count) =>
-      +count >= run.copies(n).filter(({ lost }) => lost).length && +count <= run.copies(n).length,
+    (run, n, count) => +count >= run.copies(n).filter(({ lost }) => lost).length && +count <= run.copies(n).length,
   ],
   ["(\\d+) nodes? pulled the block through anti-entropy", (run, n, count) => +count === pulled(run, n)],
   [
@@ -190,7 +200,10 @@ const BLOCKS = [
   ["Every running node has block (\\d+)", (run, n, number) => +number === newest(run, n) && allHave(run, +number)],
   [
     `Only ${NAME} has block (\\d+)`,
-    (run, n, name, number) => holders(run, +number).map(({ node }) => node).join() === name,
+    (run, n, name, number) =>
+      holders(run, +number)
+        .map(({ node }) => node)
+        .join() === name,
   ],
   [
     "(\\d+) of (\\d+) running nodes have block (\\d+)",
@@ -228,7 +241,12 @@ const BLOCKS = [
     `${NAME} pulled (\\d+) blocks? through anti-entropy`,
     (run, n, name, count) => {
       const isPull = ({ node, route, millis }) => node === name && route === "pulled" && millis >= run.startOf(name);
-      return +count === Array.from({ length: n }, (_, i) => run.arrivals(i + 1)).flat().filter(isPull).length;
+      return (
+        +count ===
+        Array.from({ length: n }, (_, i) => run.arrivals(i + 1))
+          .flat()
+          .filter(isPull).length
+      );
     },
   ],
 ];
@@ -280,7 +298,9 @@ const MEMBERS = [
     (run, n, count, peers, name, time, why) =>
       areJudges(run, name, count, peers) &&
       isAbout(time, Math.max(...deathsOf(run, name).map(({ millis }) => millis)) - last(run, "pause", "stop").millis) &&
-      deathsOf(run, name).every(({ reason }) => !why || reason === (why.includes("timeout") ? "silent" : "unreachable")),
+      deathsOf(run, name).every(
+        ({ reason }) => !why || reason === (why.includes("timeout") ? "silent" : "unreachable"),
+      ),
   ],
   [
     `${NAME} was also declared dead, although it was running: a false positive`,
@@ -292,7 +312,9 @@ const MEMBERS = [
     (run, n, time, some, all) => {
       const arrived = heartbeat(run).filter(({ lost, arrival }) => !lost && arrival <= run.millis);
       const reached = new Set(["org1-peer0", ...arrived.map(({ to }) => to)]);
-      return isAbout(time, run.millis - heartbeat(run)[0].millis) && +some === reached.size && +all === run.running.length;
+      return (
+        isAbout(time, run.millis - heartbeat(run)[0].millis) && +some === reached.size && +all === run.running.length
+      );
     },
   ],
   [
@@ -324,7 +346,10 @@ const FIGURES = [
   [`(?:Block 2, after )?${NAME} has failed`, (run, n, name) => !run.running.includes(name)],
   ["During a network partition", (run) => run.cutOff.length > 0],
   ["After the partition has healed", (run) => run.cutOff.length === 0],
-  [`Reached (\\d+) of ([1-9]\\d*) nodes?(?: in ${TIME})?`, (run, n, some, all) => +some <= +all && +all === run.running.length],
+  [
+    `Reached (\\d+) of ([1-9]\\d*) nodes?(?: in ${TIME})?`,
+    (run, n, some, all) => +some <= +all && +all === run.running.length,
+  ],
   ["No node is running", (run) => run.running.length === 0],
   [
     `(?:(\\d+) small parts? sent)?(?:; )?(?:${COPIES} sent: (?:none wasted|(?:(?:, )?\\d+ (?:first|redundant|lost|pulled|in flight))+))?`,
@@ -342,9 +367,15 @@ const FIGURES = [
     (run, n, name, condition) =>
       condition === (!run.running.includes(name) ? "stopped" : run.isPaused(name) ? "paused" : "running"),
   ],
-  ["(\\d+) of ([1-9]\\d*) nodes? (?:wrongly )?declared it dead", (run, n, some, all) => +some <= +all && +all <= awake(run).length],
+  [
+    "(\\d+) of ([1-9]\\d*) nodes? (?:wrongly )?declared it dead",
+    (run, n, some, all) => +some <= +all && +all <= awake(run).length,
+  ],
   ["No unpaused node knows it", (run) => believers(run, last(run, "stop", "pause", "resume").value).length === 0],
-  [`It sends (?:no )?heartbeats${CONDITIONS}; the timeout is (\\d+) s`, ({ settings }, n, time) => `${time}s` === settings.timeout],
+  [
+    `It sends (?:no )?heartbeats${CONDITIONS}; the timeout is (\\d+) s`,
+    ({ settings }, n, time) => `${time}s` === settings.timeout,
+  ],
   [`${NAME} sends a heartbeat in the name of ${NAME}`, (run, n, forger) => forged(run)[0].node === forger],
   ["A forged heartbeat", () => true],
 ];
@@ -394,4 +425,5 @@ export const CLAIMS = [
 ];
 
 /** Mistakes in a sentence that its pattern would allow. */
-export const BAD_GRAMMAR = /\b1 (?:nodes|copies|peers|recipients|parts|blocks)|\b1 \w+ were|\b(?!1 )\d+ (?:node|copy|peer|recipient|part|block)\b/;
+export const BAD_GRAMMAR =
+  /\b1 (?:nodes|copies|peers|recipients|parts|blocks)|\b1 \w+ were|\b(?!1 )\d+ (?:node|copy|peer|recipient|part|block)\b/;

@@ -69,7 +69,8 @@ export function trace() {
     /** The open ends of the links between running nodes. */
     links: () =>
       [...new Map(named(ofType("link", "unlink")).map((one) => [`${one.node} ${one.link}`, one])).values()].filter(
-        ({ type, node, peer, millis: at }) => type === "link" && isRunning(node) && isRunning(peer) && at >= startOf(node),
+        ({ type, node, peer, millis: at }) =>
+          type === "link" && isRunning(node) && isRunning(peer) && at >= startOf(node),
       ),
     deaths: () => named(ofType("dead")),
     /** The last event in which a node, since it has started, changed its mind about a peer. */
