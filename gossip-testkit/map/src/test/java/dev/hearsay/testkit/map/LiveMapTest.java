@@ -317,6 +317,74 @@ class LiveMapTest {
   }
 
   @Test
+  void urlFollowsTheSelectionAndTheBackButtonUndoesIt() {
+    choose(1);
+    choose(2);
+    assertThat(page.evaluate("location.hash")).isEqualTo("#node=" + network.name(2));
+
+    page.evaluate("history.back()");
+    page.awaitText("viewer-name", network.name(1));
+    page.evaluate("history.back()");
+    page.awaitText("viewer-name", "All nodes");
+  }
+
+  @Test
+  void numberOnANodeIsItsLatestBlockWhileAnEarlierOneIsAnimated() throws IOException {
+    network.publish(5).publish(6).publish(7);
+
+    Object number =
+        page.evaluate(
+            """
+            (async () => {
+              const { looksOf } = await import('/map/appearance.js');
+              const { apply, stateOf } = await import('/map/state.js');
+              const state = stateOf(await (await fetch('/network')).json());
+              %s.forEach((event) => apply(state, event));
+              const spread = { block: state.blocks.get('mychannel/5'), progress: () => 0 };
+              return looksOf({ state, channel: 'mychannel', spread, faulty: new Set() }, '%s').number;
+            })()
+            """
+                .formatted(network.eventsAsJson(), id(5)));
+
+    assertThat(number).isEqualTo(7);
+  }
+
+  @Test
+  void heightsShowTheLatestBlockOfAQuietNetwork() {
+    page.awaitText("block", "Block 4 of mychannel: 6 of 6 nodes have it");
+
+    IntStream.range(0, 6).forEach(node -> server.send(network.stop(node)));
+
+    page.awaitText("block", "Block 4 of mychannel: no node is reporting");
+  }
+
+  @Test
+  void pausedNodeIsNotCalledRunning() {
+    server.send(network.event(3, "paused", Map.of()));
+    server.send(network.considerDead(0, 3));
+    page.awaitText("nodes", "paused, 1 says dead");
+    page.awaitText("viewer-text", "1 paused, 5 running");
+
+    server.send(network.event(3, "resumed", Map.of()));
+
+    page.awaitText("viewer-text", "6 running");
+  }
+
+  @Test
+  void rejectionOfAMembersEndpointHasItsNameAndATime() {
+    String time = "2026-01-01T10:17:43Z";
+    server.send(network.event(0, "dead", Map.of("peer", id(1), "endpoint", "10.0.0.7:7051")));
+    Map<String, Object> fields =
+        Map.of("reason", "handshake timeout", "source", "10.0.0.7:7051", "count", 1, "time", time);
+    server.send(network.event(0, "rejection", fields));
+
+    choose(0);
+
+    Object local = page.evaluate("new Date('%s').toLocaleTimeString()".formatted(time));
+    page.awaitText("unusual", "handshake timeout from peer0.org2, 1 time, last at " + local);
+  }
+
+  @Test
   void nodeWithARenewedCertificateAppearsOnceAndStaysSelected() {
     choose(3);
     server.send(network.stop(3));

@@ -4,8 +4,10 @@ package dev.hearsay.testkit.map;
 
 import static dev.hearsay.testkit.map.SampleNetwork.id;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -99,10 +101,40 @@ class SimulationMapTest {
     page.awaitText("clock", "6.50 s of");
 
     page.evaluate("location.hash = '#time=2m'");
-    page.awaitText("problem", "The simulation ends at 10.0 s, before 2m.");
+    page.awaitText("problem", "The recording ends at 10.0 s, before 2m.");
 
     page.evaluate("location.hash = '#time=soon'");
     page.awaitText("problem", "\"soon\" is not a time");
+  }
+
+  @Test
+  void urlHasTheTimeOnlyWhilePausedAndAddsNoHistoryEntry() {
+    Object entries = page.evaluate("history.length");
+
+    seek(5_500);
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> "#time=5.5s".equals(page.evaluate("location.hash")));
+    page.evaluate("speed.value = '0.01'; forwards.click()");
+    await().atMost(Duration.ofMinutes(3)).until(() -> "".equals(page.evaluate("location.hash")));
+
+    assertThat(page.evaluate("history.length")).isEqualTo(entries);
+  }
+
+  @Test
+  void sidesOfALargePartitionMoveTogetherAndTheirNamesAreSorted() {
+    SampleNetwork large = SampleNetwork.simulation(24, 1);
+    large.at(0).form().at(1_000).fault("partition", 6_000, List.of(20, 3, 11)).at(8_000);
+    server.show(large);
+    page.awaitText("clock", "of 8.00 s");
+
+    seek(2_000);
+
+    page.awaitText("current-faults", "peer3.org1, peer11.org1, peer20.org1");
+    String lastNames = "[...nodes.rows].slice(-3).map((row) => row.cells[0].textContent).join()";
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> "peer3.org1,peer11.org1,peer20.org1".equals(page.evaluate(lastNames)));
   }
 
   @Test
@@ -217,6 +249,7 @@ class SimulationMapTest {
           const block = (number, arrivals) => ({ channel: 'c', number, arrivals: new Map(arrivals) });
           const state = (...blocks) => ({
             views: new Map([['a'], ['b'], ['c'], ['d'], ['e']]),
+            paused: new Set(),
             blocks: new Map(blocks.map((one) => [`c/${one.number}`, one])),
           });
           %s

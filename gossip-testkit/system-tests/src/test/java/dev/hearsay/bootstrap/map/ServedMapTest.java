@@ -19,6 +19,7 @@ import dev.hearsay.testkit.map.WithChromium;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +60,36 @@ class ServedMapTest {
       page.awaitText("nodes", "peer0.org1");
       assertThat(page.complaints()).isEmpty();
     }
+  }
+
+  @Test
+  void pageThatOpensLaterShowsTheArrivalsOfTheLatestBlock() {
+    EventFeed feed = new EventFeed(1);
+    for (int block = 1; block <= 5; block++) {
+      feed.add(PkiId.NONE, arrival("a", block, Map.of("route", "published", "age", 60_000)));
+      feed.add(PkiId.NONE, arrival("b", block, Map.of("route", "pushed", "from", "a")));
+    }
+    var report = new NetworkReport(List.of(), List.of(viewOf("a"), viewOf("b")), List.of());
+    var json = new ObservationJson(PkiId::toString);
+    try (var server = MapServer.start(0, MapRoutes.of("demo", () -> report, json, feed))) {
+      page.open(URI.create(server.url()));
+
+      page.awaitText("block", "Block 5 of c: 2 of 2 nodes have it, the slowest after 6");
+      assertThat(page.text("nodes")).contains("published", "from a");
+      assertThat(page.text("chart")).contains("Block 4");
+      assertThat(feed.latestBlocks()).hasSize(4);
+    }
+  }
+
+  private static Forwarded arrival(String node, int block, Map<String, Object> way) {
+    Map<String, Object> fields = new HashMap<>(way);
+    fields.putAll(Map.of("type", "block", "node", node, "channel", "c", "block", block));
+    return new Forwarded(fields);
+  }
+
+  private static Map<String, Object> viewOf(String node) {
+    List<Object> none = List.of();
+    return Map.of("node", node, "alive", none, "dead", none, "links", none, "heights", Map.of());
   }
 
   @Test

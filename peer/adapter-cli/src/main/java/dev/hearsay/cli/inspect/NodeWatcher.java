@@ -60,7 +60,7 @@ final class NodeWatcher implements AutoCloseable {
   private void followUntilGone(Consumer<Map<String, Object>> events) throws InterruptedException {
     try {
       refresh();
-      client.follow(SILENCE, () -> events.accept(LOST), events);
+      client.follow(SILENCE, () -> catchUp(events), events);
     } catch (AdminException gone) {
       // The next attempt follows shortly.
     }
@@ -68,6 +68,23 @@ final class NodeWatcher implements AutoCloseable {
       responds = false;
       events.accept(LOST);
     }
+  }
+
+  /**
+   * Passes on the blocks that arrived before the stream began. Each has its age in milliseconds,
+   * because the node's times refer to its own start.
+   */
+  private void catchUp(Consumer<Map<String, Object>> events) {
+    JsonObject state = new JsonObject(network());
+    for (JsonObject block : state.objects("blocks")) {
+      if (state.fields().get("now") instanceof Number now
+          && block.fields().get("millis") instanceof Number arrival) {
+        Map<String, Object> event = new LinkedHashMap<>(block.fields());
+        event.put("age", now.longValue() - arrival.longValue());
+        events.accept(event);
+      }
+    }
+    events.accept(LOST);
   }
 
   /** Fetches the node's current state. */

@@ -20,10 +20,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class NodeWatcherTest {
   private static final byte[] NETWORK =
-      "{\"nodes\":[{\"id\":\"a\"}],\"views\":[{\"node\":\"a\"}]}".getBytes(StandardCharsets.UTF_8);
+      """
+      {"nodes": [{"id": "a"}], "views": [{"node": "a"}],
+       "now": 900, "blocks": [{"block": 7, "millis": 200}]}
+      """
+          .getBytes(StandardCharsets.UTF_8);
 
   @Test
-  void nodeThatStopsIsReportedAsSilentAndThePagesAreToldToReload()
+  void earlierBlocksArePassedOnAndANodeThatStopsIsReportedAsSilent()
       throws IOException, InterruptedException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -46,6 +50,7 @@ class NodeWatcherTest {
 
     try (NodeWatcher watcher = new NodeWatcher("node:1", client)) {
       watcher.follow(events::add);
+      assertThat(events.take()).containsEntry("block", 7).containsEntry("age", 700L);
       assertThat(events.take()).containsEntry("type", "lost");
       assertThat(watcher.network()).containsKey("views");
 

@@ -41,13 +41,13 @@ public final class MapRoutes {
   public static Map<String, HttpHandler> of(
       String title, Supplier<NetworkReport> state, ObservationJson json, EventFeed feed) {
     Map<String, HttpHandler> handlers = new TreeMap<>(MapPage.handlers());
-    handlers.put("/network", ReadOnly.json(() -> network(title, state, feed)));
+    handlers.put("/network", ReadOnly.json(() -> network(title, state, json, feed)));
     handlers.put("/events", ReadOnly.of(new EventStream(feed, json)));
     return handlers;
   }
 
   private static Map<String, Object> network(
-      String title, Supplier<NetworkReport> state, EventFeed feed) {
+      String title, Supplier<NetworkReport> state, ObservationJson events, EventFeed feed) {
     // Read the last event number before reading the state. The client may then replay an event that
     // the state already reflects, but that is harmless.
     long last = feed.last();
@@ -63,6 +63,7 @@ public final class MapRoutes {
     json.put("nodes", report.nodes());
     json.put("views", report.views());
     json.put("silent", report.silent());
+    json.put("blocks", feed.latestBlocks().stream().map(events::of).toList());
     return json;
   }
 }

@@ -22,7 +22,7 @@ public final class TimelineRoutes {
    * Returns the handlers by path.
    *
    * @param title the title of the map
-   * @param length the duration of the simulation
+   * @param length the recorded part of the simulation
    * @param observations the observations in chronological order
    */
   public static Map<String, HttpHandler> of(

@@ -30,6 +30,9 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
   /** The node has stopped. */
   public record Stopped() implements Subject {}
 
+  /** The node has been paused, or has resumed. */
+  public record Paused(boolean isPaused) implements Subject {}
+
   /** The node has reported an event. */
   public record Reported(GossipEvent event) implements Subject {}
 

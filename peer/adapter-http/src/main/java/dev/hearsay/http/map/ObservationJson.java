@@ -39,6 +39,7 @@ public final class ObservationJson {
         json.put("endpoint", endpoint.text());
       }
       case Observation.Stopped _ -> json.put("type", "stopped");
+      case Observation.Paused(var isPaused) -> json.put("type", isPaused ? "paused" : "resumed");
       case Observation.OrdererChanged(var channel, var orderer) -> {
         json.put("type", "orderer");
         json.put("channel", channel.toString());
@@ -103,6 +104,7 @@ public final class ObservationJson {
     json.put("detail", rejections.last().detail());
     json.put("usual", rejections.last().reason().isRoutine());
     json.put("count", rejections.count());
+    json.put("time", rejections.time().toString());
     return json;
   }
 

@@ -23,6 +23,7 @@ public final class EventFeed {
   /** Observation n is stored at index n modulo the array length. */
   private final @Nullable Observation[] latest;
 
+  private final LatestBlocks blocks = new LatestBlocks();
   private long last;
 
   /** Creates a feed that holds up to {@code capacity} observations. */
@@ -43,7 +44,14 @@ public final class EventFeed {
   /** Adds an observation. */
   public synchronized void add(PkiId node, Observation.Subject subject) {
     last++;
-    latest[(int) (last % latest.length)] = new Observation(last, now(), node, subject);
+    Observation observation = new Observation(last, now(), node, subject);
+    latest[(int) (last % latest.length)] = observation;
+    blocks.add(observation);
+  }
+
+  /** Returns the arrivals of each node's latest blocks, even if they have left the ring buffer. */
+  public synchronized List<Observation> latestBlocks() {
+    return blocks.all();
   }
 
   /** Returns the number of the last observation, or 0 if there are none yet. */

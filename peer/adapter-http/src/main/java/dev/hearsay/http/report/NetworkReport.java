@@ -95,6 +95,10 @@ public record NetworkReport(
       json.put("node", id(summary.self()));
       json.put("alive", ids(summary.alive()));
       json.put("dead", ids(summary.dead()));
+      Map<String, Object> endpoints = new TreeMap<>();
+      Stream.concat(view.alive().stream(), view.dead().stream())
+          .forEach(member -> endpoints.put(id(member.pkiId()), member.preferredEndpoint().text()));
+      json.put("endpoints", endpoints);
       json.put("links", node.observer().links().stream().map(NetworkReport::link).toList());
       json.put("heights", heights(summary));
       Map<String, Object> orderers = new TreeMap<>();
@@ -102,6 +106,7 @@ public record NetworkReport(
           .orderers()
           .forEach((channel, orderer) -> orderers.put(channel.toString(), orderer.text()));
       json.put("orderers", orderers);
+      json.put("paused", node.observer().isPaused());
       json.put("reasons", reasons(summary.dead(), node.observer()));
       json.put("rejections", rejections(node.observer()));
       return json;

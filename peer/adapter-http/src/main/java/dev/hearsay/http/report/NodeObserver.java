@@ -42,6 +42,7 @@ public final class NodeObserver implements InlineListener {
   private volatile PkiId node = PkiId.NONE;
   private volatile Observation.@Nullable Started description;
   private volatile boolean isStopped;
+  private volatile boolean isPaused;
   private volatile Instant started = Instant.EPOCH;
   private volatile Function<PkiId, Optional<String>> certificates = peer -> Optional.empty();
 
@@ -79,6 +80,7 @@ public final class NodeObserver implements InlineListener {
     learn(node);
     description = new Observation.Started(nameOf(node), self.org(), self.internalEndpoint());
     isStopped = false;
+    isPaused = false;
     feed.add(node, description);
   }
 
@@ -87,6 +89,12 @@ public final class NodeObserver implements InlineListener {
     links.clear();
     isStopped = true;
     feed.add(node, new Observation.Stopped());
+  }
+
+  /** Records that the node has been paused, or has resumed. */
+  public void paused(boolean isPaused) {
+    this.isPaused = isPaused;
+    feed.add(node, new Observation.Paused(isPaused));
   }
 
   @Override
@@ -177,6 +185,10 @@ public final class NodeObserver implements InlineListener {
 
   PkiId node() {
     return node;
+  }
+
+  boolean isPaused() {
+    return isPaused;
   }
 
   /** Returns how the node described itself when it last started, if it has stopped since. */

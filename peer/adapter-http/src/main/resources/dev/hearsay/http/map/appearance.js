@@ -9,7 +9,7 @@ const seenAs = ({ state, observer }, id) => (observer ? opinion(state, observer,
 
 /** Returns a node's looks (see looks.js), based on the observer's view or on the combined view of all nodes. */
 export function looksOf(scene, id) {
-  const { state, spread, faulty, paused, timeouts, hidesDoubts } = scene;
+  const { state, channel, spread, faulty, paused, timeouts, hidesDoubts } = scene;
   const seen = seenAs(scene, id);
   const body = bodyOf(scene, id, seen);
   const isHeartbeat = spread.block?.isHeartbeat;
@@ -18,10 +18,13 @@ export function looksOf(scene, id) {
     ...symbolOf(state.nodes.get(id).organization),
     body,
     icon: paused?.has(id) ? "paused" : isHeartbeat && body === "full" ? "heartbeat" : undefined,
-    number: isHeartbeat || scene.isPlain || body === "unknown" ? undefined : latestBlock(scene, id),
+    number:
+      isHeartbeat || scene.isPlain || body === "unknown" ? undefined : state.views.get(id)?.heights.get(channel) - 1,
     timeout,
     seconds: timeouts?.seconds && timeout !== undefined ? Math.ceil(timeout * timeouts.seconds) : undefined,
-    isDoubted: seen === "disputed" || (seen === "running" && !hidesDoubts && opinions(state, id).dead.length > 0),
+    isDoubted:
+      seen === "disputed" ||
+      (["running", "paused"].includes(seen) && !hidesDoubts && opinions(state, id).dead.length > 0),
     isFaulty: faulty.has(id) || paused?.has(id),
   };
 }
@@ -49,20 +52,6 @@ function isOnItsWay({ spread, now }, id) {
   return Boolean(spread.block?.arrivals.has(id)) && spread.progress(id, now) < 1;
 }
 
-/** Returns the number of the last block in a node's ledger, excluding the blocks that have yet to be animated. */
-function latestBlock(scene, id) {
-  const { state, channel, spread } = scene;
-  const traced = spread.block?.number;
-  const isStillToCome = (number) =>
-    state.blocks.get(`${channel}/${number}`)?.arrivals.get(id)?.from &&
-    (number > traced || (number === traced && isOnItsWay(scene, id)));
-  let latest = state.views.get(id)?.heights.get(channel) - 1;
-  while (isStillToCome(latest)) {
-    latest--;
-  }
-  return latest;
-}
-
 /** Returns the lines below a node's name, as a list of {text, colour, isBold, bar}. */
 export function remarksOf(scene, id) {
   return (!scene.observer && scene.notes?.get(id)) || [remarkOf(scene, id)];
@@ -77,6 +66,9 @@ function remarkOf(scene, id) {
   const doubts = observer || hidesDoubts ? 0 : opinions(state, id).dead.length;
   if (doubts > 0) {
     return { text: doubtText(doubts), colour: "--dead" };
+  }
+  if (seen === "paused") {
+    return { text: seen, colour: "--fault" };
   }
   const arrival = isOnItsWay(scene, id) ? "" : arrivalText(state, spread.block, id);
   const texts = leads(state, id, channel) ? ["leader", arrival.replace(/^published$/, "")] : [arrival];

@@ -7,6 +7,7 @@ export class Chooser {
   #picture;
   #scene;
   #redraw;
+  #onChosen;
   #keys = {
     ArrowRight: (order, i) => this.#focus(order[(i + 1) % order.length]),
     ArrowLeft: (order, i) => this.#focus(order.at(i < 0 ? -1 : i - 1)),
@@ -16,8 +17,12 @@ export class Chooser {
     Escape: () => this.choose(undefined),
   };
 
-  /** @param scene the scene passed to Picture.draw. This class sets its observer, focused, and hovered fields. */
-  constructor(canvas, picture, scene, redraw) {
+  /**
+   * @param scene the scene passed to Picture.draw. This class sets its observer, focused, and hovered fields.
+   * @param onChosen called when the user has changed the observer
+   */
+  constructor(canvas, picture, scene, redraw, onChosen = () => {}) {
+    this.#onChosen = onChosen;
     this.#picture = picture;
     this.#scene = scene;
     this.#redraw = redraw;
@@ -33,6 +38,7 @@ export class Chooser {
   /** Shows a node's view, or returns to the overview if that view is already shown. */
   choose(id) {
     this.#scene.observer = id === this.#scene.observer ? undefined : id;
+    this.#onChosen();
     this.#redraw();
   }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { byName } from "./layout.js";
 import { setText } from "./panels.js";
 import { nameOf } from "./state.js";
 
@@ -128,6 +129,6 @@ export class Controls {
 }
 
 function describe({ name, until, nodes = [] }, state) {
-  const names = nodes.map((id) => nameOf(state, id));
+  const names = nodes.map((id) => nameOf(state, id)).sort(byName);
   return `${words(name)}${nodes.length > 0 ? " of " : ""}${names.join(", ")} until ${seconds(until)}`;
 }

@@ -2,7 +2,7 @@
 
 /*
  * Nodes are arranged on an ellipse, grouped by organization and sorted by name, so they move only when a new node is
- * discovered. Links are drawn as curves through the empty interior.
+ * discovered, or when a large network is partitioned. Links are drawn as curves through the empty interior.
  */
 
 export const LINE = 15;
@@ -22,7 +22,7 @@ const FEW = 10;
 /** On a map that is narrower than this, labels at the sides would leave little room for the links. */
 const NARROW = 560;
 const SAMPLES = 720;
-const byName = new Intl.Collator("en", { numeric: true }).compare;
+export const byName = new Intl.Collator("en", { numeric: true }).compare;
 
 /** A remark below a name needs room even if the name is short. */
 const minLabelWidth = (lines) => (lines > 1 ? MIN_LABEL_WIDTH : 0);
@@ -30,7 +30,8 @@ const minLabelWidth = (lines) => (lines > 1 ? MIN_LABEL_WIDTH : 0);
 /**
  * Computes the positions of all nodes.
  *
- * @param nodes a list of {id, name, organization}, where name is the label to display
+ * @param nodes a list of {id, name, organization, side}, where name is the label to display. Nodes with the same side
+ *     are placed next to each other.
  * @param widthOf returns the width of a string in pixels
  * @param lines the number of lines that each label should have. The result has fewer if they do not fit. With 1, no room
  *     is kept for remarks.
@@ -39,8 +40,8 @@ const minLabelWidth = (lines) => (lines > 1 ? MIN_LABEL_WIDTH : 0);
  *     or the right, away from the arrows. labels is "beside" (horizontal), "turned" (rotated), or "none".
  */
 export function layout(nodes, width, height, widthOf, lines = MIN_LINES) {
-  const ordered = [...nodes].sort(
-    (a, b) => byName(a.organization ?? "", b.organization ?? "") || byName(a.name, b.name) || byName(a.id, b.id),
+  const ordered = [...nodes].sort((a, b) =>
+    ["side", "organization", "name", "id"].reduce((order, key) => order || byName(a[key] ?? "", b[key] ?? ""), 0),
   );
   const longest = Math.max(0, ...ordered.map((node) => widthOf(node.name)));
   const minLines = Math.min(lines, MIN_LINES);

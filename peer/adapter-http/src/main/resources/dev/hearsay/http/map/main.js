@@ -4,10 +4,10 @@ import { curveOf, showChart } from "./chart.js";
 import { Chooser } from "./chooser.js";
 import { connect } from "./connection.js";
 import { Controls } from "./controls.js";
-import { quoted, readFragment } from "./fragment.js";
+import { quoted, readFragment, writeFragment } from "./fragment.js";
 import { showLegend } from "./legend.js";
 import { describeBlock, describeLinks, setText, showPanels } from "./panels.js";
-import { Picture } from "./picture.js";
+import { MAX_SCATTERED, Picture } from "./picture.js";
 import { Spread } from "./spread.js";
 import { apply, channels, idNamed, nameOf, newestBlock, seenBy, stateOf } from "./state.js";
 import { Timeline } from "./timeline.js";
@@ -24,13 +24,15 @@ const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** The scene to draw. See Picture.draw. */
 const scene = { state: undefined, spread: new Spread(), faulty: new Set() };
-const chooser = new Chooser(canvas, picture, scene, redraw);
+const chooser = new Chooser(canvas, picture, scene, redraw, recordSelection);
 let timeline;
 let controls;
 let chosenChannel;
 /** Whether the simulation has no blocks, in which case heartbeats are shown instead. */
 let isWithoutBlocks = false;
 let frame;
+/** The blocks of a snapshot have already arrived, so they are not animated. */
+let isFirstFrame;
 let panelTimer;
 let panelsShown = -Infinity;
 /** The node whose view the panels show. */
@@ -43,6 +45,8 @@ let observerName;
 /** The node that the URL names until it appears, and what else is wrong with the URL. */
 let wantedNode;
 let fragmentProblems = [];
+/** The time in the URL, if it has one. */
+let recordedTime;
 /** The snapshot that the state started from. */
 let snapshot;
 
@@ -52,7 +56,9 @@ connect({
     timeline = controls = undefined;
     isWithoutBlocks = false;
     $("timeline").hidden = $("all-faults").hidden = true;
-    showFaults([]);
+    scene.partitions = [];
+    scene.faulty = NONE;
+    scene.hidesDoubts = false;
     begin(network, stateOf(network));
     if (isNew) {
       followFragment();
@@ -99,14 +105,23 @@ function begin(network, state) {
   showTitle(network);
   scene.state = state;
   scene.spread = new Spread();
+  scene.isLive = network.live;
+  isFirstFrame = true;
   redraw();
+}
+
+function recordSelection() {
+  wantedNode = undefined;
+  writeFragment({ node: scene.observer && nameOf(scene.state, scene.observer) }, true);
 }
 
 function followFragment() {
   const { node, channel, millis, problems } = readFragment(timeline && snapshot.end);
-  chosenChannel = channel ?? chosenChannel;
+  chosenChannel = channel;
+  scene.observer = undefined;
   wantedNode = node;
   fragmentProblems = problems;
+  recordedTime = undefined;
   if (millis !== undefined) {
     controls.waitAt(millis);
   }
@@ -116,12 +131,12 @@ function followFragment() {
 /** Selects the node that the URL names once it appears, and keeps the selection on a node that is on the map. */
 function followSelection() {
   const { state, observer } = scene;
-  const wanted = idNamed(state, wantedNode);
-  if (wanted) {
-    scene.observer = wanted;
-    wantedNode = undefined;
-  } else if (observer && !state.nodes.has(observer)) {
-    scene.observer = idNamed(state, observerName);
+  if (observer && !state.nodes.has(observer)) {
+    wantedNode = observerName;
+  }
+  if (wantedNode !== undefined) {
+    scene.observer = idNamed(state, wantedNode);
+    wantedNode = scene.observer ? undefined : wantedNode;
   }
   observerName = scene.observer && nameOf(state, scene.observer);
 }
@@ -172,7 +187,9 @@ function draw(now) {
   const known = channels(scene.state);
   scene.channel = known.includes(chosenChannel) ? chosenChannel : known.at(isWithoutBlocks ? -1 : 0);
   scene.now = now;
-  const animated = !stillness.matches && !controls?.backwards;
+  scene.paused = scene.state.paused;
+  const animated = !stillness.matches && !controls?.backwards && !isFirstFrame;
+  isFirstFrame = false;
   const moving = scene.spread.update(scene.state, scene.channel, now, animated);
   picture.draw(visibleScene());
   if (moving || controls?.playing) {
@@ -187,7 +204,8 @@ function showFaults(faults) {
   const currentId = (id) => idNamed(scene.state, nameOf(scene.state, id));
   const nodesOf = (kind) => faults.filter((one) => kindOf(one) === kind).map(({ nodes = [] }) => nodes.map(currentId));
   scene.partitions = nodesOf("partition").map((nodes) => ({ nodes: new Set(nodes) }));
-  scene.paused = new Set(nodesOf("pause").flat());
+  scene.hidesDoubts = scene.partitions.length > 0 && scene.state.nodes.size > MAX_SCATTERED;
+  scene.state.paused = new Set(nodesOf("pause").flat());
   scene.faulty = new Set(nodesOf(undefined).flat());
 }
 
@@ -215,6 +233,16 @@ function drawPanels() {
   const previous = block && state.blocks.get(`${block.channel}/${block.number - 1}`);
   showChart($("chart"), ...[block, previous].map((one) => one && curveOf(one, state.views.size, one.name)));
   announceChanges();
+  recordTime();
+}
+
+/** Writes only a new time, so that it cannot replace a time that the user has just typed into the URL. */
+function recordTime() {
+  const time = controls?.playing === false ? `${Math.floor(controls.at) / 1000}s` : undefined;
+  if (controls && time !== recordedTime) {
+    recordedTime = time;
+    writeFragment({ time }, false);
+  }
 }
 
 /** Announces what has changed in the panels. The user's choice of a view is confirmed immediately. */
@@ -259,6 +287,7 @@ $("leave").onclick = () => chooser.choose(undefined);
 window.onhashchange = () => scene.state && followFragment();
 $("channel").onchange = () => {
   chosenChannel = $("channel").value;
+  writeFragment({ channel: chosenChannel }, true);
   redraw();
 };
 new ResizeObserver(redraw).observe(canvas);

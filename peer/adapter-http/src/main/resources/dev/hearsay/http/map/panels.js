@@ -33,8 +33,8 @@ const $ = (id) => document.getElementById(id);
 
 /**
  * @param scene the scene passed to Picture.draw. It may also have the fields {channels, traced, heightText,
- *     isOutdated}: the options of the channel menu, the selected option, a function that formats a ledger height, and
- *     whether the state may have changed without notice.
+ *     isOutdated, isLive}: the options of the channel menu, the selected option, a function that formats a ledger
+ *     height, whether the state may have changed without notice, and whether its times are real.
  * @param order the node IDs in display order
  * @param onChosen called with the ID of the node that the user selects
  */
@@ -53,7 +53,7 @@ export function showPanels(scene, order, onChosen) {
   setText($("viewer-name"), observer ? `View from ${nameOf(state, observer)}` : "All nodes");
   const text = observer ? describeView(state, observer) : summary(state);
   setText($("viewer-text"), scene.isOutdated ? `Last known state: ${text}` : text);
-  showRejections(state, [...(state.views.get(observer)?.rejections.values() ?? [])].reverse());
+  showRejections(scene, [...(state.views.get(observer)?.rejections.values() ?? [])].reverse());
   $("leave").hidden = !observer;
 }
 
@@ -85,13 +85,14 @@ function showList(list, texts) {
 }
 
 /** Lists the unusual rejections, most recent first, and names the routine reasons below them. */
-function showRejections(state, rejections) {
+function showRejections({ state, isLive }, rejections) {
   const unusual = rejections.filter(({ usual }) => !usual);
   const routine = rejections.filter(({ usual }) => usual).map(({ reason }) => reason);
   $("rejections").hidden = rejections.length === 0;
-  const describeGroup = ({ reason, source, detail, count }) => [
+  const describeGroup = ({ reason, source, detail, count, time, millis }) => [
     reason,
-    `${source ? ` from ${sourceName(state, source)}` : ""}${count ? `, ${plural(count, "time")}` : ""}`,
+    `${source ? ` from ${sourceName(state, source)}` : ""}, ${plural(count, "time")}` +
+      (time ? `, last at ${isLive ? new Date(time).toLocaleTimeString() : durationText(millis)}` : ""),
     detail,
   ];
   showItems($("unusual"), unusual.slice(0, MAX_LISTED).map(describeGroup), ([reason, origin, detail]) =>
@@ -179,8 +180,9 @@ function showArrival(cell, state, block, id) {
 
 function stateText(state, observer, id, seen) {
   const reason = observer && seen === "dead" ? state.views.get(observer).members.get(id).reason : "";
-  const doubts = observer || seen !== "running" ? 0 : opinions(state, id).dead.length;
-  return doubts > 0 ? doubtText(doubts) : `${seen}${reason ? `: ${reason}` : ""}`;
+  const doubts = ["running", "paused"].includes(seen) ? opinions(state, id).dead.length : 0;
+  const pause = seen === "paused" ? "paused, " : "";
+  return doubts > 0 ? pause + doubtText(doubts) : `${seen}${reason ? `: ${reason}` : ""}`;
 }
 
 function summary(state) {
@@ -236,7 +238,7 @@ export function describeBlock(state, block) {
     state.views.size === 1 && receivers.length === 1
       ? nameOf(state, receivers[0])
       : `${receivers.length} of ${plural(state.views.size, "node")}`;
-  return `${block.name}${owner}: ${holders} ${verb} it${last}`;
+  return `${block.name}${owner}: ${state.views.size > 0 ? `${holders} ${verb} it${last}` : "no node is reporting"}`;
 }
 
 function describe(state, { subjects, stopped, alive, dead, unknown }) {

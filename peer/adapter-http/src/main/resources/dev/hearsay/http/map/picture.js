@@ -13,6 +13,9 @@ const NAME_LIMITS = [22, 10];
 const LANE = 13;
 const BAR_WIDTH = 80;
 
+/** In a larger network, walls around scattered nodes would overlap, so each side of a partition moves together. */
+export const MAX_SCATTERED = 20;
+
 /** With more links than this, the map becomes unreadable. */
 export const MAX_LINKS = 500;
 
@@ -99,9 +102,14 @@ export class Picture {
    * Lays out the nodes if they or the canvas have changed. If the labels do not fit, abbreviates the names,
    * and as a last resort leaves out the remarks.
    */
-  #arrange({ state, noteLines = 1 }) {
+  #arrange({ state, noteLines = 1, partitions = [] }) {
     const { width, height } = this.pen;
-    const nodes = [...state.nodes.values()].map((node) => ({ ...node, name: nameOf(state, node.id) }));
+    const sideOf = (id) => (state.nodes.size > MAX_SCATTERED ? partitions.map((one) => one.nodes.has(id)).join() : "");
+    const nodes = [...state.nodes.values()].map((node) => ({
+      ...node,
+      name: nameOf(state, node.id),
+      side: sideOf(node.id),
+    }));
     const arranged = JSON.stringify([width, height, nodes, noteLines]);
     if (arranged === this.#arranged) {
       return;

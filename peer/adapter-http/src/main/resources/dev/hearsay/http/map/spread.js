@@ -26,14 +26,15 @@ export class Spread {
   }
 
   /**
-   * Picks up new arrivals. Switches to the newest block once all nodes have the current one, or after a few seconds.
+   * Picks up new arrivals. Switches to the newest block once all unpaused nodes have the current one, or after a few
+   * seconds.
    *
    * @return whether another frame is needed even if no event arrives
    */
   update(state, channel, now, animated) {
     const current = state.blocks.get(keyOf(this.block));
     const newest = newestBlock(state, channel);
-    const complete = current?.arrivals.size >= state.views.size && !this.#movesAt(now - HOP_MILLIS);
+    const complete = current?.arrivals.size >= state.views.size - state.paused.size && !this.#movesAt(now - HOP_MILLIS);
     const recent = !this.#jumped && now - this.#since < MAX_MILLIS;
     const next = animated && current?.channel === channel && !complete && recent ? current : newest;
     if (!animated || keyOf(next) !== keyOf(this.block)) {

@@ -9,7 +9,9 @@
  * state.views   ID -> {members: ID -> {alive, reason}, links: link -> ID, heights: channel -> number,
  *                      heard: ID -> when the member's expiration timeout last restarted (only in the browser page),
  *                      orderers: channel -> address of the orderer that delivers blocks to the node,
- *                      rejections: key -> {reason, source, detail, usual, count}, most recent last}
+ *                      rejections: key -> {reason, source, detail, usual, count, time, millis}, most recent last}
+ * state.owners  endpoint -> ID, for the endpoints at which nodes have known their members
+ * state.paused  the IDs of the observed nodes that are paused
  * state.blocks  "CHANNEL/NUMBER" -> {channel, number, name, of, isHeartbeat, published,
  *                      arrivals: ID -> {millis, from, route}};
  *                      also holds each simulated node's heartbeats, under a pseudo-channel
@@ -24,7 +26,14 @@ const MAX_REJECTIONS = 200;
 
 /** @param events a simulation's events, used to reserve a position for every node that starts later */
 export function stateOf(network, events = []) {
-  const state = { nodes: new Map(), absent: new Map(), views: new Map(), blocks: new Map() };
+  const state = {
+    nodes: new Map(),
+    absent: new Map(),
+    views: new Map(),
+    blocks: new Map(),
+    owners: new Map(),
+    paused: new Set(),
+  };
   network.nodes.forEach((node) => describe(state, node.id, node));
   network.nodes.filter(({ running }) => running === false).forEach(({ id }) => show(state, id));
   for (const { node } of (network.silent ?? []).filter((silent) => silent.node)) {
@@ -37,15 +46,24 @@ export function stateOf(network, events = []) {
     show(state, node);
   }
   network.views.forEach((view) => eventsOf(view).forEach((event) => apply(state, { ...event, node: view.node })));
+  network.blocks?.forEach((arrival) => changes.block(state, arrival));
+  // A node that has restarted since its latest block arrived reports only its height.
+  for (const [channel, height] of network.views.flatMap(({ heights }) => Object.entries(heights))) {
+    if (height > 1 + (newestBlock(state, channel)?.number ?? 0)) {
+      blockOf(state, { channel, block: height - 1 });
+    }
+  }
   return state;
 }
 
 /** Returns the events that lead to the view in a snapshot, so that a snapshot and the events give the same state. */
-function eventsOf({ alive, dead, reasons = {}, links, heights, orderers = {}, rejections = [] }) {
+function eventsOf(view) {
+  const { alive, dead, endpoints = {}, reasons = {}, links, heights, orderers = {}, rejections = [], paused } = view;
   return [
     { type: "observed" },
-    ...alive.map((peer) => ({ type: "alive", peer })),
-    ...dead.map((peer) => ({ type: "dead", peer, reason: reasons[peer] ?? "" })),
+    { type: paused ? "paused" : "resumed" },
+    ...alive.map((peer) => ({ type: "alive", peer, endpoint: endpoints[peer] })),
+    ...dead.map((peer) => ({ type: "dead", peer, endpoint: endpoints[peer], reason: reasons[peer] ?? "" })),
     ...links.map((link) => ({ type: "link", ...link })),
     ...Object.entries(heights).map(([channel, height]) => ({ type: "height", channel, height })),
     ...Object.entries(orderers).map(([channel, orderer]) => ({ type: "orderer", channel, orderer })),
@@ -70,6 +88,8 @@ export function copyOf(state) {
   return {
     nodes: new Map(state.nodes),
     absent: new Map(state.absent),
+    owners: new Map(state.owners),
+    paused: new Set(state.paused),
     views: copyValues(state.views, (view) => ({
       ...view,
       members: new Map(view.members),
@@ -87,10 +107,10 @@ export function copyOf(state) {
 export function seenBy(state, observer) {
   const own = (map) => new Map(map.has(observer) ? [[observer, map.get(observer)]] : []);
   const ownPart = (block) => {
-    const { from, millis } = block.arrivals.get(observer);
+    const { from, millis } = block.arrivals.get(observer) ?? {};
     return { ...block, published: from ? undefined : millis, arrivals: own(block.arrivals) };
   };
-  const received = [...state.blocks].filter(([, block]) => block.arrivals.has(observer));
+  const received = [...state.blocks].filter(([, block]) => hasBlock(state, block, observer));
   return { ...state, views: own(state.views), blocks: new Map(received.map(([key, block]) => [key, ownPart(block)])) };
 }
 
@@ -116,7 +136,14 @@ const changes = {
   observed(state, { node }) {
     viewOf(state, node);
   },
+  paused(state, { node }) {
+    state.paused.add(node);
+  },
+  resumed(state, { node }) {
+    state.paused.delete(node);
+  },
   stopped(state, { node }) {
+    state.paused.delete(node);
     describe(state, node, { running: false });
     show(state, node);
     state.views.delete(node);
@@ -127,13 +154,15 @@ const changes = {
   },
   alive(state, { node, peer, endpoint }) {
     describe(state, peer, { endpoint });
+    putLast(state.owners, endpoint, peer, MAX_ABSENT);
     show(state, peer);
     viewOf(state, node).members.set(peer, { alive: true });
   },
   heard(state, { node, peer, millis }) {
     viewOf(state, node).heard.set(peer, millis);
   },
-  dead(state, { node, peer, reason }) {
+  dead(state, { node, peer, endpoint, reason }) {
+    putLast(state.owners, endpoint, peer, MAX_ABSENT);
     show(state, peer);
     viewOf(state, node).members.set(peer, { alive: false, reason });
   },
@@ -164,14 +193,10 @@ const changes = {
     const route = from ? "pushed" : "author";
     changes.block(state, { node, millis, channel: `heartbeats of ${of}`, block: heartbeat, name, of, from, route });
   },
-  block(state, { node, millis, channel, block: number, name = `Block ${number}`, of = channel, from, route }) {
-    const key = `${channel}/${number}`;
-    if (!state.blocks.has(key)) {
-      const isHeartbeat = channel.startsWith("heartbeats of ");
-      state.blocks.set(key, { channel, number, name, of, isHeartbeat, published: undefined, arrivals: new Map() });
-      forgetOldest(state.blocks, channel);
-    }
-    const block = state.blocks.get(key);
+  block(state, event) {
+    const { node, from, route, age = 0 } = event;
+    const millis = event.millis - age;
+    const block = blockOf(state, event);
     if (!block || block.arrivals.has(node)) {
       return;
     }
@@ -180,11 +205,22 @@ const changes = {
       block.published = Math.min(block.published ?? millis, millis);
     }
   },
-  rejection(state, { node, reason, source, detail, usual, count }) {
-    const group = { reason, source: printable(source), detail: printable(detail), usual, count };
+  rejection(state, { node, reason, source, detail, usual, count, time, millis }) {
+    const group = { reason, source: printable(source), detail: printable(detail), usual, count, time, millis };
     putLast(viewOf(state, node).rejections, usual ? reason : `${reason} ${source}`, group, MAX_REJECTIONS);
   },
 };
+
+/** Returns the entry of an event's block, or undefined if the block is too old to be kept. */
+function blockOf(state, { channel, block: number, name = `Block ${number}`, of = channel }) {
+  const key = `${channel}/${number}`;
+  if (!state.blocks.has(key)) {
+    const isHeartbeat = channel.startsWith("heartbeats of ");
+    state.blocks.set(key, { channel, number, name, of, isHeartbeat, published: undefined, arrivals: new Map() });
+    forgetOldest(state.blocks, channel);
+  }
+  return state.blocks.get(key);
+}
 
 /** Makes an entry the last one of a map, and removes the first one if the map is then too large. */
 function putLast(map, key, value, limit) {
@@ -272,7 +308,8 @@ export function idNamed(state, name) {
 
 /** Returns the name of a rejection's source, which is either an address or the first digits of a node's ID. */
 export function sourceName(state, source) {
-  const id = source && [...state.nodes.keys(), ...state.absent.keys()].find((one) => one.startsWith(source));
+  const ids = [...state.nodes.keys(), ...state.absent.keys()];
+  const id = source && (state.owners.get(source) ?? ids.find((one) => one.startsWith(source)));
   return id ? nameOf(state, id) : source;
 }
 
@@ -299,8 +336,8 @@ export function opinions(state, subject) {
 }
 
 /**
- * Returns "running", "stopped", or "not responding" for an observed node. Otherwise, returns its peers' combined
- * opinion: "alive", "dead", "disputed", or "unknown".
+ * Returns "running", "paused", "stopped", or "not responding" for an observed node. Otherwise, returns its peers'
+ * combined opinion: "alive", "dead", "disputed", or "unknown".
  */
 export function condition(state, id) {
   if (state.nodes.get(id)?.isSilent) {
@@ -310,7 +347,7 @@ export function condition(state, id) {
     return "stopped";
   }
   if (state.views.has(id)) {
-    return "running";
+    return state.paused.has(id) ? "paused" : "running";
   }
   const { alive, dead } = opinions(state, id);
   if (alive.length > 0 && dead.length > 0) {
@@ -363,7 +400,7 @@ export function newestBlock(state, channel) {
 /** Returns the milliseconds from a block's publication to its arrival at a node, if both times are known. */
 export function delay(block, id) {
   const arrival = block?.arrivals.get(id);
-  return arrival && block.published !== undefined ? arrival.millis - block.published : undefined;
+  return arrival && block.published !== undefined ? Math.max(0, arrival.millis - block.published) : undefined;
 }
 
 export function hasBlock(state, block, id) {

@@ -9,7 +9,7 @@ const TOOTH = 9;
 const OVERHANG = 34;
 
 /** @param partition {nodes: the IDs on one side, isHealed} */
-export function drawPartition(pen, { places, centre }, { nodes, isHealed }) {
+export function drawPartition(pen, { places, centre, labels }, { nodes, isHealed }) {
   const order = [...places.keys()];
   const isMinority = 2 * order.filter((id) => nodes.has(id)).length <= order.length;
   const isInside = (i) => nodes.has(order.at(i % order.length)) === isMinority;
@@ -22,7 +22,7 @@ export function drawPartition(pen, { places, centre }, { nodes, isHealed }) {
     }
     const points = wallAround(gapBefore(first), gapBefore(first + count), centre, count / order.length);
     drawWall(pen, points, isHealed);
-    if (count >= order.length / 4) {
+    if (count >= order.length / 4 && labels !== "turned") {
       const { x, y } = points[0];
       pen.text(isHealed ? "healed" : "partition", { x, y: y + (y < centre.y ? -9 : 9) }, "--fault", { isBold: true });
     }

@@ -82,10 +82,11 @@ public final class DemoCommand extends BaseCommand {
     AtomicBoolean finished = new AtomicBoolean();
     Integer port = options.web;
     EventFeed feed = port == null ? null : new EventFeed(MAX_EVENTS);
+    // The map is closed before the nodes, so that an open page keeps the last state.
     try (Closer closer = new Closer();
-        LocalNetwork network = network(slot -> listeners(slot, display, finished, closer), feed)) {
-      if (port != null && feed != null) {
-        MapServer map = closer.register(serveMap(port, network, feed));
+        LocalNetwork network = network(slot -> listeners(slot, display, finished, closer), feed);
+        MapServer map = port == null || feed == null ? null : serveMap(port, network, feed)) {
+      if (map != null) {
         display.keep("live map at " + map.url());
       }
       if (display.hasPrompt()) {

@@ -185,6 +185,7 @@ public final class LocalNode {
   void pause() {
     if (state instanceof State.Running running) {
       running.node().pause();
+      reportPause();
     }
   }
 
@@ -192,6 +193,13 @@ public final class LocalNode {
   void resume() {
     if (state instanceof State.Running running) {
       running.node().resume();
+      reportPause();
+    }
+  }
+
+  private void reportPause() {
+    if (observer != null) {
+      observer.paused(isPaused());
     }
   }
 

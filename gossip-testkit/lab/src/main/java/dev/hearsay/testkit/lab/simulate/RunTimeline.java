@@ -97,10 +97,18 @@ final class RunTimeline {
   /** Serves a map of the run and prints its URL, then blocks until the thread is interrupted. */
   void serve(int port, long seed, Duration length, List<Observation> shown, PrintWriter text)
       throws InterruptedException {
-    Map<String, HttpHandler> routes = TimelineRoutes.of("simulation, seed " + seed, length, shown);
+    Duration recorded = isFull ? Duration.ofMillis(observations.getLast().millis()) : length;
+    String title = "simulation, seed " + seed;
+    String extent = "the first %s s of %s s".formatted(recorded.toSeconds(), length.toSeconds());
+    Map<String, HttpHandler> routes =
+        TimelineRoutes.of(isFull ? title + ", " + extent : title, recorded, shown);
     try (MapServer map = MapServer.start(port, routes)) {
       if (isFull) {
-        text.printf(Locale.ROOT, "the map shows the first %,d events%n", MAX_EVENTS);
+        text.printf(
+            Locale.ROOT,
+            "the map shows %s, because it records at most %,d events%n",
+            extent,
+            MAX_EVENTS);
       }
       text.println("live map at " + map.url() + " until you stop this command");
       text.flush();
