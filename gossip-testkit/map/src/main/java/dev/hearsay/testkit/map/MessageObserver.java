@@ -5,7 +5,10 @@ package dev.hearsay.testkit.map;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
+import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.testkit.memory.Transit;
 import dev.hearsay.testkit.simulation.SentMessage;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageObserver implements SimulationListener {
   private static final double NANOS_PER_MILLI = 1e6;
+  private static final int MAX_ARRIVALS = 10_000;
 
   private final Simulation simulation;
   private final SimulationObserver observer;
@@ -39,11 +44,11 @@ public final class MessageObserver implements SimulationListener {
   /** The messages in flight to each node, in the order in which they were sent. */
   private final Map<String, List<InFlight>> inFlight = new HashMap<>();
 
-  /**
-   * The ID of the last message that each node received from each peer. The peer is identified by
-   * its PKI-ID as text, just as in rejection events.
-   */
-  private final Map<Route, Long> received = new HashMap<>();
+  /** The IDs of the messages that have arrived most recently. */
+  private final Map<Arrival, Long> received = BoundedCollections.map(MAX_ARRIVALS);
+
+  /** The rejections of the current step. */
+  private final List<GossipEvent.Rejected> rejections = new ArrayList<>();
 
   /** The messages that wait for each sender's limited uplink, by the sender's name. */
   private final Map<String, List<Written>> queued = new HashMap<>();
@@ -58,6 +63,9 @@ public final class MessageObserver implements SimulationListener {
   private long last;
 
   private record Route(String from, String to) {}
+
+  /** The sender is identified by its PKI-ID as text, just as in rejection events. */
+  private record Arrival(String from, String to, Envelope.Key message) {}
 
   private record Written(long id, SentMessage message, PkiId to) {
     boolean is(String from, String receiver, Envelope envelope) {
@@ -177,31 +185,44 @@ public final class MessageObserver implements SimulationListener {
         .ifPresent(message -> {
           messages.removeIf(
               other -> other.id() <= message.id() && other.from().equals(message.from()));
-          received.put(new Route(message.from(), node.name()), message.id());
+          received.put(new Arrival(message.from(), node.name(), envelope.key()), message.id());
         });
   }
 
-  /**
-   * Attributes a rejection to the last message received from the peer that is named in the
-   * rejection. This works because rejections occur right after a message is received. Also forgets
-   * the messages that were waiting for a link that has closed.
-   */
+  /** Notes a rejection, or forgets the messages that were waiting for a link that has closed. */
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
     if (event instanceof GossipEvent.Rejected rejected) {
-      Long message = received.remove(new Route(rejected.source(), node.name()));
-      if (message != null) {
-        observer.add(
-            node.pkiId(), new Observation.Refused(message, rejected.reason(), rejected.detail()));
-      }
+      rejections.add(rejected);
     } else if (event instanceof GossipEvent.LinkClosed closed && queued.containsKey(node.name())) {
       queued.get(node.name()).removeIf(waiting -> waiting.to().equals(closed.peer()));
     }
   }
 
+  /**
+   * Attributes a step's rejections to the message that the step has handled. Other messages from
+   * the same peer may have arrived while that message was being verified.
+   */
   @Override
   public void stepped(SimulatedNode node, Input input) {
     complete();
+    for (GossipEvent.Rejected rejected : rejections) {
+      messageOf(input)
+          .map(message -> received.remove(new Arrival(rejected.source(), node.name(), message)))
+          .map(id -> new Observation.Refused(id, rejected.reason(), rejected.detail()))
+          .ifPresent(refused -> observer.add(node.pkiId(), refused));
+    }
+    rejections.clear();
+  }
+
+  private static Optional<Envelope.Key> messageOf(Input input) {
+    return switch (input) {
+      case Input.Received(_, Decoded.Value<SignedMessage>(var message), _) ->
+          Optional.of(message.envelope().key());
+      case Input.MessageVerified(var completed) -> Optional.of(completed.key().envelope());
+      case Input.BlockVerified(var completed) -> Optional.of(completed.key().envelope());
+      default -> Optional.empty();
+    };
   }
 
   @Override

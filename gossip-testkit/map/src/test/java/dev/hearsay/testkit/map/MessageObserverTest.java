@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageObserverTest {
   private final List<Observation> observations = new ArrayList<>();
@@ -60,9 +62,11 @@ class MessageObserverTest {
         .contains("heartbeat", "state info", "request", "other");
   }
 
-  @Test
-  void refusalNamesTheForgedMessage() {
-    run("seed=7&3s=forge:org1-peer5", 4);
+  /** At some of these times, periodic messages arrive together with the forged one. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 8, 10})
+  void refusalNamesTheForgedMessage(int second) {
+    run("seed=1&%ss=forge:org1-peer5".formatted(second), second + 1);
 
     Set<Long> forged =
         subjects(Sent.class)
