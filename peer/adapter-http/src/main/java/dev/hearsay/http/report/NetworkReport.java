@@ -3,9 +3,7 @@
 package dev.hearsay.http.report;
 
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.ObservationJson;
@@ -17,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -82,32 +81,25 @@ public record NetworkReport(
 
     private Map<String, Object> view(ObservedNode node) {
       NodeView view = node.service().view();
-      for (ValidatedIdentity identity : view.identities()) {
-        node(identity.pkiId()).put("organization", identity.org().mspId());
-        node(identity.pkiId()).put("name", node.observer().nameOf(identity.pkiId()));
-      }
-      view.alive().forEach(this::located);
-      view.dead().forEach(this::located);
-      located(view.self());
-      node(view.self().pkiId()).put("running", !view.stopped());
-      NodeSummary summary = NodeSummary.of(view);
+      ReportedView reported = node.observer().view();
+      reported.organizations.forEach((peer, org) -> {
+        node(peer).put("organization", org.mspId());
+        node(peer).put("name", node.observer().nameOf(peer));
+      });
+      Map<String, Object> self = node(view.self().pkiId());
+      self.put("endpoint", view.self().preferredEndpoint().text());
+      self.put("running", !view.stopped());
       Map<String, Object> json = new LinkedHashMap<>();
-      json.put("node", id(summary.self()));
-      json.put("alive", ids(summary.alive()));
-      json.put("dead", ids(summary.dead()));
-      Map<String, Object> endpoints = new TreeMap<>();
-      Stream.concat(view.alive().stream(), view.dead().stream())
-          .forEach(member -> endpoints.put(id(member.pkiId()), member.preferredEndpoint().text()));
-      json.put("endpoints", endpoints);
+      json.put("node", id(view.self().pkiId()));
+      addMembers(reported, json);
       json.put("links", node.observer().links().stream().map(NetworkReport::link).toList());
-      json.put("heights", heights(summary));
+      json.put("heights", heights(view, reported));
       Map<String, Object> orderers = new TreeMap<>();
       node.observer()
           .orderers()
           .forEach((channel, orderer) -> orderers.put(channel.toString(), orderer.text()));
       json.put("orderers", orderers);
       json.put("paused", node.observer().isPaused());
-      json.put("reasons", reasons(summary.dead(), node.observer()));
       json.put("rejections", rejections(node.observer()));
       return json;
     }
@@ -138,18 +130,24 @@ public record NetworkReport(
       return json;
     }
 
-    private void located(NetworkMember member) {
-      node(member.pkiId()).put("endpoint", member.preferredEndpoint().text());
+    private void addMembers(ReportedView view, Map<String, Object> json) {
+      Set<String> alive = new TreeSet<>();
+      Map<String, Object> endpoints = new TreeMap<>();
+      Map<String, Object> reasonsForDeath = new TreeMap<>();
+      view.members.forEach((peer, member) -> {
+        node(peer).put("endpoint", member.endpoint().text());
+        endpoints.put(id(peer), member.endpoint().text());
+        if (member.isAlive()) {
+          alive.add(id(peer));
+        } else {
+          reasonsForDeath.put(id(peer), member.reason());
+        }
+      });
+      json.put("alive", List.copyOf(alive));
+      json.put("dead", List.copyOf(reasonsForDeath.keySet()));
+      json.put("endpoints", endpoints);
+      json.put("reasons", reasonsForDeath);
     }
-  }
-
-  /** Returns why each of the given members was declared dead, as far as that is still known. */
-  private static Map<String, Object> reasons(Collection<PkiId> dead, NodeObserver observer) {
-    Map<String, Object> reasons = new LinkedHashMap<>();
-    for (PkiId member : dead) {
-      observer.lastState(member).ifPresent(decision -> reasons.put(id(member), decision.reason()));
-    }
-    return reasons;
   }
 
   /** Returns the recent rejections, newest first, with only one group for each routine reason. */
@@ -169,14 +167,14 @@ public record NetworkReport(
     return Map.of("link", link.id().toString(), "peer", id(link.peer()));
   }
 
-  private static Map<String, Object> heights(NodeSummary node) {
+  /** No event says that the node has left a channel, so its own view supplies the channels. */
+  private static Map<String, Object> heights(NodeView view, ReportedView reported) {
     Map<String, Object> heights = new LinkedHashMap<>();
-    node.heights().forEach((channel, height) -> heights.put(channel.toString(), height));
+    NodeSummary.of(view)
+        .heights()
+        .forEach((channel, height) ->
+            heights.put(channel.toString(), reported.heights.getOrDefault(channel, height)));
     return heights;
-  }
-
-  private static List<String> ids(Collection<PkiId> members) {
-    return members.stream().map(NetworkReport::id).toList();
   }
 
   private static String id(PkiId peer) {

@@ -39,6 +39,7 @@ public final class NodeObserver implements InlineListener {
   private final MemberHistory<Endpoint> endpoints = new MemberHistory<>();
   private final Map<ChannelId, Endpoint> orderers = new ConcurrentHashMap<>();
   private final RecentRejections rejections = new RecentRejections();
+  private volatile ReportedView view = new ReportedView();
   private volatile PkiId node = PkiId.NONE;
   private volatile Observation.@Nullable Started description;
   private volatile boolean isStopped;
@@ -74,6 +75,8 @@ public final class NodeObserver implements InlineListener {
     rejections.clear();
     orderers.clear();
     names.clear();
+    view = new ReportedView();
+    view.organizations.put(self.pkiId(), self.org());
     this.certificates = certificates;
     node = self.pkiId();
     started = clock.instant();
@@ -99,6 +102,7 @@ public final class NodeObserver implements InlineListener {
 
   @Override
   public void on(GossipEvent event) {
+    view.apply(event);
     switch (event) {
       case GossipEvent.MessageSent sent -> count(sent.peer(), Traffic::sent, sent.bytes());
       case GossipEvent.MessageReceived received ->
@@ -185,6 +189,10 @@ public final class NodeObserver implements InlineListener {
 
   PkiId node() {
     return node;
+  }
+
+  ReportedView view() {
+    return view;
   }
 
   boolean isPaused() {

@@ -57,6 +57,19 @@ class NodeObserverTest {
   }
 
   @Test
+  void viewIncludesEveryEventThatIsInTheFeed() {
+    PkiId peer = GossipEvents.peer(2);
+    start();
+
+    observer.on(new MemberAlive(peer, ENDPOINT, AliveCause.LEARNED));
+    assertThat(observer.view().members)
+        .containsOnly(Map.entry(peer, new ReportedView.Member(ENDPOINT, true, "learned")));
+
+    start();
+    assertThat(observer.view().members).isEmpty();
+  }
+
+  @Test
   void changeOfTheOrdererIsReportedOnce() {
     ChannelId channel = ChannelId.of("mychannel");
     start();
