@@ -102,6 +102,9 @@ class SimulationMapTest {
 
     page.evaluate("location.hash = '#time=2m'");
     page.awaitText("problem", "The recording ends at 10.0 s, before 2m.");
+    assertThat(page.evaluate("location.hash")).isEqualTo("#time=2m");
+    seek(3_000);
+    await().atMost(Duration.ofMinutes(3)).until(() -> page.text("problem").isEmpty());
 
     page.evaluate("location.hash = '#time=soon'");
     page.awaitText("problem", "\"soon\" is not a time");

@@ -21,7 +21,7 @@ const ICONS = {
 const MASK =
   "M-.9 -.35Q0 -.6 .9 -.35Q.9 .45 .4 .42Q.15 .4 0 .18Q-.15 .4 -.4 .42Q-.9 .45 -.9 -.35Z" +
   "M-.66 -.12Q-.35 -.2 -.18 .06Q-.55 .28 -.66 -.12ZM.66 -.12Q.35 -.2 .18 .06Q.55 .28 .66 -.12Z";
-const MIN_NUMBER_RADIUS = 9;
+export const MIN_NUMBER_RADIUS = 9;
 
 export function drawNode(pen, place, radius, looks) {
   drawBody(pen, place, radius, looks);

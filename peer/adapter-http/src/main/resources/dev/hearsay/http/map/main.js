@@ -6,6 +6,7 @@ import { connect } from "./connection.js";
 import { Controls } from "./controls.js";
 import { quoted, readFragment, writeFragment } from "./fragment.js";
 import { showLegend } from "./legend.js";
+import { MIN_NUMBER_RADIUS } from "./looks.js";
 import { describeBlock, describeLinks, setText, showPanels } from "./panels.js";
 import { MAX_SCATTERED, Picture } from "./picture.js";
 import { Spread } from "./spread.js";
@@ -121,10 +122,11 @@ function followFragment() {
   scene.observer = undefined;
   wantedNode = node;
   fragmentProblems = problems;
-  recordedTime = undefined;
   if (millis !== undefined) {
     controls.waitAt(millis);
   }
+  // A URL with a problem stays as it is until the time changes, so that a reload shows the problem too.
+  recordedTime = problems.some((text) => text) ? pausedTime() : undefined;
   redraw();
 }
 
@@ -219,6 +221,7 @@ function drawPanels() {
   const order = picture.order.filter((id) => scene.state.nodes.has(id));
   const visible = visibleScene();
   showPanels(visible, order, (id) => chooser.choose(id));
+  recordTime();
   showProblems();
   const { state, observer } = visible;
   const { block } = visible.spread;
@@ -226,24 +229,26 @@ function drawPanels() {
   setText($("links"), observer ? describeLinks(state, observer, order) : "");
   $("links").hidden = !observer;
   $("comparison").hidden = $("chart").hidden = Boolean(observer);
-  const hasNumbers = [...state.views.values()].some(({ heights }) => heights.has(scene.channel));
+  const hasHeights = [...state.views.values()].some(({ heights }) => heights.has(scene.channel));
+  const hasNumbers = hasHeights && picture.radius >= MIN_NUMBER_RADIUS;
   showLegend($("legend"), new Set([...picture.symbols, ...(hasNumbers ? ["height"] : [])]), {
     traced: block?.isHeartbeat ? "the heartbeat" : "the block",
   });
   const previous = block && state.blocks.get(`${block.channel}/${block.number - 1}`);
   showChart($("chart"), ...[block, previous].map((one) => one && curveOf(one, state.views.size, one.name)));
   announceChanges();
-  recordTime();
 }
 
 /** Writes only a new time, so that it cannot replace a time that the user has just typed into the URL. */
 function recordTime() {
-  const time = controls?.playing === false ? `${Math.floor(controls.at) / 1000}s` : undefined;
-  if (controls && time !== recordedTime) {
-    recordedTime = time;
-    writeFragment({ time }, false);
+  if (controls && pausedTime() !== recordedTime) {
+    recordedTime = pausedTime();
+    fragmentProblems = [];
+    writeFragment({ time: recordedTime }, false);
   }
 }
+
+const pausedTime = () => (controls?.playing === false ? `${Math.floor(controls.at) / 1000}s` : undefined);
 
 /** Announces what has changed in the panels. The user's choice of a view is confirmed immediately. */
 function announceChanges() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { passFocus } from "./focus.js";
+import { byName } from "./layout.js";
 import { MAX_LINKS } from "./picture.js";
 import {
   arrivalText,
@@ -257,6 +258,9 @@ function describe(state, { subjects, stopped, alive, dead, unknown }) {
 }
 
 function namesOf(state, ids) {
-  const names = ids.slice(0, MAX_NAMES).map((id) => nameOf(state, id));
+  const names = ids
+    .map((id) => nameOf(state, id))
+    .sort(byName)
+    .slice(0, MAX_NAMES);
   return ids.length > MAX_NAMES ? `${names.join(", ")} and ${ids.length - MAX_NAMES} more` : names.join(", ");
 }
