@@ -19,7 +19,8 @@ const EFFECTS = {
     why: (network, { value, millis }) => {
       const number = lastNumber(network);
       if (network.hanging.has(value)) {
-        return `The block waits there until ${value} resumes.`;
+        const text = `${value} cannot forward the block until it resumes.`;
+        return sentences(!network.messages.isUnderway("block") && text, ...censusOf(network));
       }
       const hasSpread = !allHave(network, number) && hasSettled(network, number, reachable(network, value));
       const text = `After ${seconds(network.millis - millis)}, every node that ${value} can reach had the block.`;
@@ -56,7 +57,7 @@ const EFFECTS = {
   },
   cut: {
     look: (network, { value }) =>
-      `A partition separates ${namesOf(value.split(","))} from any other node. See how each side views the other.`,
+      `A partition separates ${namesOf(value.split(","))} from all other nodes. See how each side views the other.`,
     why: (network, { value, millis }) =>
       opinionsAcross(network, value.split(",")).has("alive")
         ? undefined

@@ -102,7 +102,12 @@ export function haveMet(network) {
  * because nodes also try to reach a dead seed between rounds. It is 0 while a round is in progress.
  */
 export function reconnectionIn(network) {
-  if (network.steps.at(-1)?.action !== "heal" || !network.step("cut") || haveMet(network)) {
+  if (
+    network.steps.at(-1)?.action !== "heal" ||
+    !network.step("cut") ||
+    haveMet(network) ||
+    strangers(network).length === 0
+  ) {
     return undefined;
   }
   const interval = timeoutMillis(network);

@@ -33,6 +33,8 @@ export class Network {
   script;
   steps = [];
   settings = {};
+  /** The settings before any step. */
+  defaults;
   /** The names of the nodes that are cut off by a partition, and of the paused nodes. */
   cutOff = [];
   hanging = new Set();
@@ -72,6 +74,7 @@ export class Network {
       this.#deaths = [];
       this.#arrived = new Map();
       this.#update();
+      this.defaults ??= this.settings;
     }
     return problem;
   }

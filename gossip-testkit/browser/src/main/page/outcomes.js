@@ -22,7 +22,7 @@ import { durationText, plural } from "./state.js";
  * rules of the protocol. It never infers a cause from settings or timing; only a scene's lesson explains more.
  */
 
-const DEATH_REASONS = { silent: " when its timeout ran out", unreachable: " because it was unreachable" };
+const DEATH_REASONS = { silent: ", after a timeout", unreachable: ", because it was unreachable" };
 
 export const copies = (count) => plural(count, "copy", "copies");
 const were = (count) => (count === 1 ? "was" : "were");
@@ -86,8 +86,8 @@ export function solitudeOf(network, name) {
 }
 
 /**
- * Says who has declared a node dead since it failed, such as "Every peer declared org1-peer3 dead within 0.1 s because
- * it was unreachable." Returns undefined while an unpaused peer still considers the node alive.
+ * Says who has declared a node dead since it failed, such as "Every peer declared org1-peer3 dead within 0.1 s of the
+ * failure." Returns undefined while an unpaused peer still considers the node alive.
  *
  * @param step the step in which the node failed
  */
@@ -98,7 +98,7 @@ export function detectionOf(network, { value: name, millis }) {
   const id = network.idOf(name);
   const judges = beliefsAbout(network, id).map((belief) => belief.id);
   const peers = network.running.filter((node) => node.id !== id).length;
-  const who = judges.length === peers ? "Every peer" : `${judges.length} of ${plural(peers, "peer")}`;
+  const who = judges.length === peers ? "Every peer" : "Every unpaused peer that knew the node";
   const recent = network.deathsSince(millis).filter(({ peer }) => peer === id);
   const deaths = judges.flatMap((judge) => recent.findLast(({ node }) => node === judge) ?? []);
   if (deaths.length === 0) {
@@ -106,13 +106,14 @@ export function detectionOf(network, { value: name, millis }) {
   }
   const time = seconds(Math.max(...deaths.map((death) => death.millis)) - millis);
   const isUnanimous = deaths.length === judges.length && deaths.every(({ reason }) => reason === deaths[0].reason);
-  return `${who} declared ${name} dead within ${time}${(isUnanimous && DEATH_REASONS[deaths[0].reason]) || ""}.`;
+  const reason = (isUnanimous && DEATH_REASONS[deaths[0].reason]) || "";
+  return `${who} declared ${name} dead within ${time} of the failure${reason}.`;
 }
 
 /** Returns the caption and the relevant message kinds after a partition has healed, as {look, kinds}. */
 export function reunionOf(network) {
-  if (!network.step("cut")) {
-    return { look: "There was no partition to heal.", kinds: ["block"] };
+  if (!network.step("cut") || (!haveMet(network) && strangers(network).length === 0)) {
+    return { look: "No partition separates the nodes.", kinds: ["block"] };
   }
   if (!haveMet(network)) {
     const rule = "Nodes try to reconnect to dead peers at intervals.";

@@ -134,7 +134,7 @@ export const SCENES = [
     look: (network) => {
       const stopped = network.step("stop")?.value;
       if (!stopped) {
-        return "See which node forwards the most copies of block 1. That node will be stopped.";
+        return "See which nodes forward block 1. The busiest node other than the publisher will be stopped.";
       }
       const count = forwardedBy(network, stopped);
       const load = isSplit(network, 1) ? plural(count, "part") : copies(count);
@@ -184,7 +184,7 @@ export const SCENES = [
     look: (network) => {
       const { number } = network.newest ?? {};
       if (isSplit(network, number)) {
-        return `The publisher splits block ${number} and sends each peer different parts, which the peers exchange.`;
+        return `The publisher splits block ${number} into parts. Peers exchange the parts that they receive.`;
       }
       return splitting(network)
         ? "The nodes have restarted, and may now split large blocks."
@@ -277,7 +277,7 @@ function uploadOf(network, number) {
   const sent = copiesOf(network, block);
   const bytes = (some) => some.reduce((sum, copy) => sum + bytesOf(copy), 0);
   const share = bytes(sent.filter(({ from }) => !block.arrivals.get(from)?.from)) / bytes(sent);
-  const upload = sent.length > 0 ? `, with ${Math.round(100 * share)}% of the bytes sent by its publisher` : "";
+  const upload = sent.length > 0 ? `, with ${Math.round(100 * share)}% of the bytes sent by publishers` : "";
   const time = durationText(lastDelay(network, block));
   return `${isSplit(network, number) ? "Split" : "Whole"} block ${number} took ${time}${upload}.`;
 }

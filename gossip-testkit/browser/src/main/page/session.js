@@ -177,6 +177,10 @@ export class Session {
     }
     const { timeout, ...others } = { ...this.#chosen, [name]: value };
     this.#chosen = timeout ? { ...others, timeout } : others;
+    const own = { ...this.network.defaults, ...scene?.settings };
+    if (scene && Object.entries(this.#chosen).every(([setting, chosen]) => own[setting] === chosen)) {
+      this.#chosen = {};
+    }
     scene ? this.#play(scene) : this.act(name, value);
   }
 

@@ -11,6 +11,7 @@ const NAMES = "(org[\\w-]+(?: and org[\\w-]+)?|\\d+ nodes)";
 const TIME = "([\\d.]+ m?s)";
 const ALL = "([Tt]he only|[Bb]oth|[Aa]ll \\d+)";
 const COPIES = "(\\d+) cop(?:y|ies)";
+const JUDGES = "(Every peer|Every unpaused peer that knew the node)";
 const CONDITIONS = "(?:, \\d+ [KM]B|, \\d+ Mbit/s|, \\d+% loss|, [\\d.]+ s delay)*";
 
 const countOf = (text) => ({ "the only": 1, both: 2 })[text.toLowerCase()] ?? Number(text.replace(/\D/g, ""));
@@ -72,10 +73,9 @@ function strangers(run) {
   );
 }
 
-function areJudges(run, name, count, peers) {
-  const all = others(run.running, name).length;
-  const expected = count === undefined ? all : Number(count);
-  return expected === deathsOf(run, name).length && believers(run, name).length === 0 && Number(peers ?? all) === all;
+function areJudges(run, name, who) {
+  const areAll = deathsOf(run, name).length === others(run.running, name).length;
+  return believers(run, name).length === 0 && areAll === (who === "Every peer");
 }
 
 /** Whether heartbeats were sent to a node while it waited in vain, and every new one among them was lost. */
@@ -108,8 +108,9 @@ const GENERAL = [
   "Compare this way of spreading the block with random gossip",
   "Choose a message loss and compare",
   "See which nodes miss the block and how they recover",
-  "See which node forwards the most copies of block 1",
-  "That node will be stopped",
+  "See which nodes forward block 1",
+  "The busiest node other than the publisher will be stopped",
+  "Peers exchange the parts that they receive",
   "See how block 2 spreads without it",
   "In this scene, a partition splits the network in two",
   "See how far block 1 spreads from org1-peer0",
@@ -190,7 +191,10 @@ const BLOCKS = [
     `The orderer sends block (\\d+) to ${NAME}(, which is paused)?`,
     (run, n, number, name, paused) => +number === n && run.isPaused(name) === Boolean(paused),
   ],
-  [`The block waits there until ${NAME} resumes`, (run, n, name) => !run.arrivals(n).some(({ node }) => node === name)],
+  [
+    `${NAME} cannot forward the block until it resumes`,
+    (run, n, name) => !run.arrivals(n).some(({ node }) => node === name),
+  ],
   [
     `After ${TIME}, every node that ${NAME} can reach had the block`,
     (run, n, time, name) =>
@@ -218,12 +222,9 @@ const BLOCKS = [
     (run, n, name, count) =>
       !run.running.includes(name) && +count === sent(run, 1).filter(({ node }) => node === name).length,
   ],
+  ["The publisher splits block (\\d+) into parts", (run, n, number) => run.parts(+number).length > 0],
   [
-    "The publisher splits block (\\d+) and sends each peer different parts, which the peers exchange",
-    (run, n, number) => run.parts(+number).length > 0,
-  ],
-  [
-    `(Whole|Split) block (\\d+) took ${TIME}(?:, with (\\d+)% of the bytes sent by its publisher)?`,
+    `(Whole|Split) block (\\d+) took ${TIME}(?:, with (\\d+)% of the bytes sent by publishers)?`,
     (run, n, kind, number, time, percent) =>
       (kind === "Split") === run.parts(+number).length > 0 &&
       isAbout(time, timeOf(run, +number)) &&
@@ -275,8 +276,8 @@ const MEMBERS = [
   ],
   ["(\\d+) nodes? did not see every reachable peer as alive", (run, n, count) => +count === strangers(run).length],
   [`The page stopped waiting after ${TIME}`, (run, n, time) => parseFloat(time) * 1000 <= run.millis],
-  ["There was no partition to heal", (run) => !last(run, "cut")],
-  [`A partition separates ${NAMES} from any other node`, (run, n, names) => areNamed(names, run.cutOff)],
+  ["No partition separates the nodes", (run) => run.cutOff.length === 0],
+  [`A partition separates ${NAMES} from all other nodes`, (run, n, names) => areNamed(names, run.cutOff)],
   [
     `After ${TIME}, no unpaused node saw a node on the other side as alive`,
     (run, n, time) =>
@@ -288,15 +289,14 @@ const MEMBERS = [
     (run, n, article) => run.cutOff.length === 0 && (article === "a") === crossings(run).length > 0,
   ],
   [
-    `(?:Every peer|(\\d+) of (\\d+) peers?) had already declared ${NAME} dead`,
-    (run, n, count, peers, name) =>
-      areJudges(run, name, count, peers) && deathsOf(run, name).every(({ millis }) => millis < run.steps.at(-1).millis),
+    `${JUDGES} had already declared ${NAME} dead`,
+    (run, n, who, name) =>
+      areJudges(run, name, who) && deathsOf(run, name).every(({ millis }) => millis < run.steps.at(-1).millis),
   ],
   [
-    `(?:Every peer|(\\d+) of (\\d+) peers?) declared ${NAME} dead within ${TIME}` +
-      "( when its timeout ran out| because it was unreachable)?",
-    (run, n, count, peers, name, time, why) =>
-      areJudges(run, name, count, peers) &&
+    `${JUDGES} declared ${NAME} dead within ${TIME} of the failure(, after a timeout|, because it was unreachable)?`,
+    (run, n, who, name, time, why) =>
+      areJudges(run, name, who) &&
       isAbout(time, Math.max(...deathsOf(run, name).map(({ millis }) => millis)) - last(run, "pause", "stop").millis) &&
       deathsOf(run, name).every(
         ({ reason }) => !why || reason === (why.includes("timeout") ? "silent" : "unreachable"),
@@ -330,7 +330,7 @@ const MEMBERS = [
   ],
   [
     "(\\d+) of (\\d+) recipients? rejected it",
-    (run, n, some, all) => +all === forged(run).length && +some <= forged(run).filter(run.refusal).length,
+    (run, n, some, all) => +all === forged(run).length && +some === forged(run).filter(run.refusal).length,
   ],
   [`${COPIES} of it (?:was|were) lost`, (run, n, lost) => +lost === forged(run).filter((copy) => copy.lost).length],
   ["The forged heartbeat did not reach any node", (run) => forged(run).every(({ lost }) => lost)],

@@ -65,7 +65,7 @@ class ExperimentsTest {
   void blockForAPausedNodeWaitsAndTheCaptionSaysSo() {
     open(SMALL + "&3s=pause:org1-peer0&3.1s=publish:org1-peer0");
 
-    page.awaitText("why", "The block waits");
+    page.awaitText("why", "cannot forward the block");
 
     assertThat(page.text("look")).contains("block 1 to org1-peer0, which is paused");
   }

@@ -40,7 +40,7 @@ class ScenesTest {
     ENDS.put("large", "Whole block 1 took [\\d.]+ s.*Split block 2 took \\d+ ms.*upload parts.");
     ENDS.put("organizations", "Block 1 reached all 12 nodes .*got the block from the orderer.");
     ENDS.put("heartbeat", ".* had reached 8 of 8 nodes. The nodes had sent 24 copies.");
-    ENDS.put("timeout", "Every peer declared org1-peer6 dead within .* when its timeout ran out.*");
+    ENDS.put("timeout", "Every peer declared org1-peer6 dead within .*, after a timeout.*");
     ENDS.put("forgery", "All 7 recipients rejected it.*its author's signature.*");
   }
 
@@ -231,6 +231,10 @@ class ScenesTest {
             page.evaluate(
                 "document.querySelectorAll('#chart path.current, #chart path.previous').length"))
         .isEqualTo(2);
+    assertThat(page.text("why")).doesNotContain("A tree needs");
+
+    choose("[name=fanout]", "3");
+    page.awaitText("why", "A tree needs");
   }
 
   @Test

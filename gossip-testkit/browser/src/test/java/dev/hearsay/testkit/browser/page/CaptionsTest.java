@@ -73,7 +73,11 @@ class CaptionsTest {
     LAST_CAPTIONS.put(
         "0s=nodes:2&3s=cut:org1-peer0,org1-peer1&3.1s=publish:org1-peer0&4s=heal&scene=partition",
         "before the partition healed");
-    LAST_CAPTIONS.put("0s=nodes:2&3s=heal", "no partition to heal");
+    LAST_CAPTIONS.put("0s=nodes:2&3s=heal", "No partition separates");
+    LAST_CAPTIONS.put("4s=forge:org1-peer3", "All 7 recipients rejected it");
+    LAST_CAPTIONS.put(
+        "0s=orgs:2&0s=nodes:2&3s=pause:org1-peer0&4s=publish:org1-peer0",
+        "2 of 4 running nodes have block 1");
   }
 
   @BeforeAll
