@@ -53,10 +53,10 @@ public interface ChannelLog extends AutoCloseable {
    * Works like {@link #publish}, but does not wait for the store, so that a burst of blocks shares
    * the cost of becoming durable. The block may wait 50 ms for later ones, or longer on a slow
    * disk, unless you call {@link #awaitCopies} or {@link #publish}. No peer gets a block before the
-   * store has it. This method waits for a configuration update, and while 100 blocks or 4 MiB (half
-   * of a peer's queue) are ahead of the store or the network. Most of the local peers must fall
-   * behind to slow the writer down. A slower minority misses some pushes, and fetches those blocks
-   * later. Count the block numbers yourself, because {@link #height} lags behind.
+   * store has it. This method waits for a configuration update, and while 100 blocks or 8 MiB are
+   * ahead of the store or the network. Most of the local peers must fall behind to slow the writer
+   * down. A slower minority misses some pushes, and fetches those blocks later. Count the block
+   * numbers yourself, because {@link #height} lags behind.
    *
    * <p>This method throws the exceptions of {@link #publish}, or fails the stage with them. A block
    * fails if its predecessor is missing. If the last stage has failed, {@link #awaitCopies} throws

@@ -56,10 +56,13 @@ final class RecentPushes {
     lastVerdict = push.verdict();
   }
 
-  /** The network has room while half of a peer's queue is free, so these pushes must fit there. */
+  /**
+   * The network has room while half of a peer's queue is free, so these pushes must fit there.
+   * Large blocks may use more bytes, because their parts wait for room instead of being dropped.
+   */
   private boolean isFull() {
     return 2 * unfinished.size() >= peerQueue.messages()
-        || 2 * unfinishedBytes >= peerQueue.blockBytes();
+        || unfinishedBytes >= peerQueue.blockBytes();
   }
 
   private void awaitOldest() {
