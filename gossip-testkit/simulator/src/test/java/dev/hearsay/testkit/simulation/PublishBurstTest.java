@@ -28,13 +28,12 @@ final class PublishBurstTest {
     final Simulation simulation;
     final List<SimulatedNode> nodes;
     final SimulatedNode writer;
-    final SimulatedChannel channel;
 
     Network(int readers) {
       simulation = Networks.empty(readers);
       nodes = Networks.organization(simulation, ORG1, 1 + readers);
       writer = nodes.getFirst();
-      channel = SimulatedChannel.form(simulation, nodes, LONG);
+      SimulatedChannel.form(simulation, nodes, LONG);
       simulation.run(Duration.ofSeconds(10));
     }
 

@@ -41,7 +41,7 @@ class MapCommandTest {
   @Test
   void adviceForADeadAddressUsesTheSyntaxOfThisCommand() throws IOException {
     String address;
-    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       address = "127.0.0.1:" + closed.getLocalPort();
     }
 
