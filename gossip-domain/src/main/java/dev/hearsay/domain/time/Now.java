@@ -19,7 +19,8 @@ public record Now(long elapsedNanos, Instant wall) {
 
   /** Returns whether at least {@code duration} has passed since {@code earlierElapsedNanos}. */
   public boolean hasPassed(Duration duration, long earlierElapsedNanos) {
-    return elapsedNanos - earlierElapsedNanos >= duration.toNanos();
+    // An application's timeout may be too long for nanoseconds.
+    return since(earlierElapsedNanos).compareTo(duration) >= 0;
   }
 
   /**
