@@ -9,6 +9,7 @@ const MAX_WEIGHT = 2.2;
 const MEGABYTE = 1 << 20;
 
 export const bytesOf = ({ content }) => Number(content.bytes ?? 0);
+export const totalBytesOf = (messages) => messages.reduce((sum, message) => sum + bytesOf(message), 0);
 export const isPart = ({ content }) => content.part !== undefined;
 
 /** Returns the messages that have carried a block or heartbeat so far. */

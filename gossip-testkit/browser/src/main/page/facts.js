@@ -96,18 +96,18 @@ export function haveMet(network) {
   return side.some((id) => [...linksOf(network.state, id)].some((peer) => crosses(id, peer)));
 }
 
+/** Whether nodes still miss peers, and no link connects the two sides of the last partition. */
+export function awaitsReconnection(network) {
+  return Boolean(network.step("cut")) && !haveMet(network) && strangers(network).length > 0;
+}
+
 /**
  * Returns the time until the next round of reconnection attempts, or undefined unless the sides of a healed partition
  * are waiting for one. A node starts a round at every multiple of the expiration timeout. The result is an upper bound,
  * because nodes also try to reach a dead seed between rounds. It is 0 while a round is in progress.
  */
 export function reconnectionIn(network) {
-  if (
-    network.steps.at(-1)?.action !== "heal" ||
-    !network.step("cut") ||
-    haveMet(network) ||
-    strangers(network).length === 0
-  ) {
+  if (network.steps.at(-1)?.action !== "heal" || !awaitsReconnection(network)) {
     return undefined;
   }
   const interval = timeoutMillis(network);

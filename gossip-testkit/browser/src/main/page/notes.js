@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { bytesOf, copiesOf, isPart } from "./copies.js";
+import { bytesOf, copiesOf, isPart, totalBytesOf } from "./copies.js";
 import { seconds, silentFor } from "./facts.js";
 import { delay, durationText, nameOf } from "./state.js";
 
@@ -42,7 +42,7 @@ export function notesOfSpread(network, block) {
 
 /** The bar is full if the node has uploaded as much as one whole copy for each of its peers. */
 function uploadOf(network, id, copies) {
-  const bytes = copies.filter(({ from }) => from === id).reduce((sum, copy) => sum + bytesOf(copy), 0);
+  const bytes = totalBytesOf(copies.filter(({ from }) => from === id));
   const { size, nodes } = network.periodAt(copies[0].sent).settings;
   return { ...plain(`sent ${megabytes(bytes)}`), bar: Math.min(1, bytes / (1024 * size * (nodes - 1))) };
 }

@@ -3,6 +3,7 @@
 import { countCopies } from "./copies.js";
 import {
   arrivals,
+  awaitsReconnection,
   awakeNodes,
   beliefsAbout,
   forgeryOf,
@@ -112,12 +113,12 @@ export function detectionOf(network, { value: name, millis }) {
 
 /** Returns the caption and the relevant message kinds after a partition has healed, as {look, kinds}. */
 export function reunionOf(network) {
-  if (!network.step("cut") || (!haveMet(network) && strangers(network).length === 0)) {
-    return { look: "No partition separates the nodes.", kinds: ["block"] };
-  }
-  if (!haveMet(network)) {
+  if (awaitsReconnection(network)) {
     const rule = "Nodes try to reconnect to dead peers at intervals.";
     return { look: `The partition has healed, and no link connects the two sides. ${rule}`, kinds: ["block"] };
+  }
+  if (!haveMet(network)) {
+    return { look: "No partition separates the nodes.", kinds: ["block"] };
   }
   return {
     look: "The partition has healed, and a link connects the two sides. Anti-entropy fetches missing blocks from peers.",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { bytesOf, copiesOf } from "./copies.js";
+import { copiesOf, totalBytesOf } from "./copies.js";
 import {
   allHave,
   areUnited,
@@ -241,7 +241,7 @@ export const SCENES = [
       const pause = network.step("pause");
       const detection = (wronglyDead(network) || since(network, "pause") > 30_000) && detectionOf(network, pause);
       const rule = "A longer timeout is safer but slower.";
-      return solitudeOf(network, pause.value) || sentences(detection, mistakeOf(network), rule);
+      return solitudeOf(network, pause.value) || (detection && sentences(detection, mistakeOf(network), rule));
     },
     lesson: "Here, lost heartbeats caused the false positive.",
   },
@@ -275,8 +275,7 @@ function recoveryOf(network) {
 function uploadOf(network, number) {
   const block = network.block(number);
   const sent = copiesOf(network, block);
-  const bytes = (some) => some.reduce((sum, copy) => sum + bytesOf(copy), 0);
-  const share = bytes(sent.filter(({ from }) => !block.arrivals.get(from)?.from)) / bytes(sent);
+  const share = totalBytesOf(sent.filter(({ from }) => !block.arrivals.get(from)?.from)) / totalBytesOf(sent);
   const upload = sent.length > 0 ? `, with ${Math.round(100 * share)}% of the bytes sent by publishers` : "";
   const time = durationText(lastDelay(network, block));
   return `${isSplit(network, number) ? "Split" : "Whole"} block ${number} took ${time}${upload}.`;
