@@ -74,8 +74,8 @@ public final class AdminClient implements AutoCloseable {
   /** The address of the latest request, or null if the node's name has none. */
   private volatile @Nullable InetAddress tried;
 
-  /** How the command takes the node's address, for the advice in error messages. */
-  private volatile String addressSyntax = "to --admin";
+  /** The end of an error message that a wrong address may have caused. */
+  private volatile String addressAdvice = CHECK_ADDRESS + "to --admin";
 
   /** A value for {@link AdminProof#HEADER}, and the only address to which it may be sent. */
   private record Proof(Endpoint server, String header) {}
@@ -122,7 +122,7 @@ public final class AdminClient implements AutoCloseable {
 
   /** Sets how the command takes the node's address, such as {@code "as HOST:PORT"}. */
   public AdminClient withAddressSyntax(String syntax) {
-    addressSyntax = syntax;
+    addressAdvice = CHECK_ADDRESS + syntax;
     return this;
   }
 
@@ -220,7 +220,7 @@ public final class AdminClient implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       String reason = PrintableText.of(String.valueOf(e.getMessage()));
       throw new AdminException(
-          node + " sent a malformed response (" + reason + ")" + CHECK_ADDRESS + addressSyntax, e);
+          node + " sent a malformed response (" + reason + ")" + addressAdvice, e);
     }
   }
 
@@ -359,7 +359,7 @@ public final class AdminClient implements AutoCloseable {
     String advice =
         FailureText.root(cause) instanceof UnsupportedAddressTypeException
             ? ": " + FailureText.rootCause(cause)
-            : CHECK_ADDRESS + addressSyntax;
+            : addressAdvice;
     return new AdminException.Unavailable("no node responds at " + triedEndpoint() + advice, cause);
   }
 
@@ -372,12 +372,7 @@ public final class AdminClient implements AutoCloseable {
 
   private AdminException tooLong(ProtocolException cause) {
     return new AdminException(
-        node
-            + " is not a node: it responded with "
-            + cause.getMessage()
-            + CHECK_ADDRESS
-            + addressSyntax,
-        cause);
+        node + " is not a node: it responded with " + cause.getMessage() + addressAdvice, cause);
   }
 
   private Map<String, Object> parse(String json) {
