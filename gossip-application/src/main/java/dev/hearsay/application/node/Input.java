@@ -344,11 +344,13 @@ public sealed interface Input {
      * @param link if the message is a block, its hash and the hash of the previous block, if known
      * @param acceptedTicket a second ticket, which is answered as soon as the node has accepted the
      *     message, or 0
+     * @param runsAhead whether the caller publishes more blocks before it has this command's reply
      */
-    record Gossip(SignedMessage message, BlockLink link, long acceptedTicket) implements InChannel {
+    record Gossip(SignedMessage message, BlockLink link, long acceptedTicket, boolean runsAhead)
+        implements InChannel {
       /** Creates the command with a single reply. */
       public Gossip(SignedMessage message, BlockLink link) {
-        this(message, link, 0);
+        this(message, link, 0, /* runsAhead= */ false);
       }
 
       /**

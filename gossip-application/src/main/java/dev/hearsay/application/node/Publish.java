@@ -56,10 +56,9 @@ final class Publish {
     }
     stop.gossiped(message.content(), now); // A stopping node waits for recent messages.
     push.add(message, PkiId.NONE, now);
-    boolean runsAhead = command.acceptedTicket() != 0;
-    backpressure.published(channel, ticket, runsAhead);
-    if (runsAhead) {
-      outputs.done(command.acceptedTicket());
+    backpressure.published(channel, ticket, command.runsAhead());
+    if (command.acceptedTicket() != 0) {
+      outputs.done(command.acceptedTicket()); // For a caller that does not wait for room.
     }
   }
 

@@ -90,7 +90,8 @@ final class BlockingLog implements ChannelLog {
     CompletableFuture<Void> durable = new CompletableFuture<>();
     CompletableFuture<Reply> accepted = new CompletableFuture<>();
     CompletableFuture<Void> room =
-        durable.thenCompose(_ -> node.gossipBlock(name, number, block, accepted));
+        durable.thenCompose(
+            _ -> node.gossipBlock(name, number, block, accepted, /* runsAhead= */ !waits));
     CompletionStage<Void> stored = channel.publisher().store(number, block, durable, waits);
     if (waits) {
       Await.uninterruptibly(stored);

@@ -68,8 +68,11 @@ final class MessagePublisher {
   /**
    * Publishes a message. If {@code accepted} is given, it completes before the backpressure
    * applies.
+   *
+   * @param runsAhead see {@link Command.Gossip}; it needs {@code accepted}
    */
-  CompletionStage<Void> gossip(GossipMessage message, @Nullable CompletableFuture<Reply> accepted) {
+  CompletionStage<Void> gossip(
+      GossipMessage message, @Nullable CompletableFuture<Reply> accepted, boolean runsAhead) {
     requireGossiped(message);
     SignedMessage encoded = encode(message);
     BlockLink link = linkOf(message.content());
@@ -82,7 +85,8 @@ final class MessagePublisher {
     CompletionStage<Void> sent =
         accepted == null
             ? commands.execute(new Command.Gossip(encoded, link))
-            : commands.execute(ticket -> new Command.Gossip(encoded, link, ticket), accepted);
+            : commands.execute(
+                ticket -> new Command.Gossip(encoded, link, ticket, runsAhead), accepted);
     return sent.whenComplete((done, failure) -> {
       release(message.channel(), bytes);
       if (failure == null && isBlockZero(message)) {

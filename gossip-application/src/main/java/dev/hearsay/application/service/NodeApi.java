@@ -377,7 +377,7 @@ abstract class NodeApi implements CommitService {
     if (message.content() instanceof Content.DataMessage) {
       warnIfLedgerIsBypassed(message.channel(), "gossip");
     }
-    return publishing.gossip(message, null);
+    return publishing.gossip(message, /* accepted= */ null, /* runsAhead= */ false);
   }
 
   @Override
@@ -392,7 +392,17 @@ abstract class NodeApi implements CommitService {
   @Override
   public CompletionStage<Void> gossipBlock(
       ChannelId channel, long number, Bytes block, @Nullable CompletableFuture<Reply> accepted) {
-    return publishing.gossip(messageOf(channel, number, block), accepted);
+    return gossipBlock(channel, number, block, accepted, /* runsAhead= */ false);
+  }
+
+  /** Gossips a log's block. See {@link Command.Gossip} for the last parameter. */
+  CompletionStage<Void> gossipBlock(
+      ChannelId channel,
+      long number,
+      Bytes block,
+      @Nullable CompletableFuture<Reply> accepted,
+      boolean runsAhead) {
+    return publishing.gossip(messageOf(channel, number, block), accepted, runsAhead);
   }
 
   private static GossipMessage messageOf(ChannelId channel, long number, Bytes block) {

@@ -37,12 +37,16 @@ final class PublishBurstTest {
       simulation.run(Duration.ofSeconds(10));
     }
 
-    /** Returns the time until the last block has been published. */
     Duration burst(int blockBytes) {
+      return publish(blockBytes, /* runsAhead= */ true);
+    }
+
+    /** Returns the time until the last block has been published. */
+    Duration publish(int blockBytes, boolean runsAhead) {
       Duration start = simulation.elapsed();
       Queue<Long> tickets = new ArrayDeque<>();
       for (long number = 1; number <= BLOCKS; number++) {
-        if (tickets.size() == AHEAD) {
+        if (tickets.size() == (runsAhead ? AHEAD : 1)) {
           long oldest = tickets.remove();
           assertThat(simulation.runUntil(() -> writer.replies().to(oldest).isPresent(), LONG))
               .isPresent();
@@ -51,7 +55,8 @@ final class PublishBurstTest {
         Command.Gossip block =
             simulation.gossip(
                 CHANNEL, number, simulation.authority().newBlock(CHANNEL, number, entry));
-        tickets.add(writer.command(new Command.Gossip(block.message(), block.link(), -number)));
+        tickets.add(
+            writer.command(new Command.Gossip(block.message(), block.link(), -number, runsAhead)));
       }
       return simulation.elapsed().minus(start);
     }
@@ -88,5 +93,16 @@ final class PublishBurstTest {
     network.nodes.stream().skip(1).forEach(SimulatedNode::pause);
 
     assertThat(network.burst(20_000)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(4));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 100", "1, 20000", "2, 100"})
+  void frozenPeersDoNotDelayAWriterThatWaitsForEachBlock(int readers, int blockBytes) {
+    Duration usual = new Network(readers).publish(blockBytes, /* runsAhead= */ false);
+    Network network = new Network(readers);
+    network.nodes.stream().skip(1).forEach(SimulatedNode::pause);
+
+    assertThat(network.publish(blockBytes, /* runsAhead= */ false))
+        .isLessThan(usual.plusMillis(500));
   }
 }
