@@ -5,6 +5,8 @@ import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.RecentPushes.Push;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.Optional;
@@ -87,11 +89,12 @@ final class BlockingLog implements ChannelLog {
   /** A block that is not stored needs no room, and only its own result and verdict fail. */
   private Push storeAndPush(
       long number, Bytes block, boolean waits, CompletableFuture<Void> result) {
-    CompletableFuture<Void> durable = new CompletableFuture<>();
+    GossipMessage message = NodeApi.messageOf(name, number, block);
+    CompletableFuture<BlockLink> durable = new CompletableFuture<>();
     CompletableFuture<Reply> accepted = new CompletableFuture<>();
     CompletableFuture<Void> room =
         durable.thenCompose(
-            _ -> node.gossipBlock(name, number, block, accepted, /* runsAhead= */ !waits));
+            link -> node.publishing.send(message, link, accepted, /* runsAhead= */ !waits));
     CompletionStage<Void> stored = channel.publisher().store(number, block, durable, waits);
     if (waits) {
       Await.uninterruptibly(stored);

@@ -54,6 +54,8 @@ final class MessagePublisher {
   /** The bytes in flight for each channel that has any. Guarded by this object. */
   private final Map<ChannelId, Long> inFlight = new HashMap<>();
 
+  private long totalInFlight;
+
   private final Set<ChannelId> warnedOfBlockZero =
       Collections.synchronizedSet(BoundedCollections.set(MAX_WARNED_CHANNELS));
 
@@ -68,14 +70,19 @@ final class MessagePublisher {
   /**
    * Publishes a message. If {@code accepted} is given, it completes before the backpressure
    * applies.
-   *
-   * @param runsAhead see {@link Command.Gossip}; it needs {@code accepted}
    */
-  CompletionStage<Void> gossip(
-      GossipMessage message, @Nullable CompletableFuture<Reply> accepted, boolean runsAhead) {
+  CompletionStage<Void> gossip(GossipMessage message, @Nullable CompletableFuture<Reply> accepted) {
     requireGossiped(message);
+    return send(message, linkOf(message.content()), accepted, /* runsAhead= */ false);
+  }
+
+  /** Publishes a message that needs no checks. {@link Command.Gossip} explains the parameters. */
+  CompletionStage<Void> send(
+      GossipMessage message,
+      BlockLink link,
+      @Nullable CompletableFuture<Reply> accepted,
+      boolean runsAhead) {
     SignedMessage encoded = encode(message);
-    BlockLink link = linkOf(message.content());
     int bytes = encoded.envelope().weight();
     try {
       reserve(message.channel(), bytes);
@@ -111,18 +118,20 @@ final class MessagePublisher {
 
   /** A channel with little in flight is never rejected because of the backlog of other channels. */
   private synchronized void reserve(ChannelId channel, long bytes) {
-    long total = inFlight.values().stream().mapToLong(Long::longValue).sum();
-    if (total > maxInFlightBytes
+    if (totalInFlight > maxInFlightBytes
         && inFlight.getOrDefault(channel, 0L) > Math.min(maxInFlightBytes, SlowLink.LARGE_BYTES)) {
       throw new RejectedExecutionException(
-          total + " bytes have not been pushed yet: wait for the stages returned by gossip()");
+          totalInFlight
+              + " bytes have not been pushed yet: wait for the stages returned by gossip()");
     }
     inFlight.merge(channel, bytes, Long::sum);
+    totalInFlight += bytes;
   }
 
   private synchronized void release(ChannelId channel, long bytes) {
     inFlight.merge(channel, -bytes, Long::sum);
     inFlight.remove(channel, 0L);
+    totalInFlight -= bytes;
   }
 
   private BlockLink linkOf(Content content) {

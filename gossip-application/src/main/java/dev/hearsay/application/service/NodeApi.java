@@ -79,8 +79,8 @@ abstract class NodeApi implements CommitService {
   final Ledgers ledgers;
   final FollowedChannels followed;
   final Lanes peerQueue;
+  final MessagePublisher publishing;
   private final DirectMessages sending;
-  private final MessagePublisher publishing;
   private final int maxMetadataBytes;
   private final int maxChaincodeBytes;
   private final DeliverCallLog deliverCalls;
@@ -377,7 +377,7 @@ abstract class NodeApi implements CommitService {
     if (message.content() instanceof Content.DataMessage) {
       warnIfLedgerIsBypassed(message.channel(), "gossip");
     }
-    return publishing.gossip(message, /* accepted= */ null, /* runsAhead= */ false);
+    return publishing.gossip(message, /* accepted= */ null);
   }
 
   @Override
@@ -392,20 +392,10 @@ abstract class NodeApi implements CommitService {
   @Override
   public CompletionStage<Void> gossipBlock(
       ChannelId channel, long number, Bytes block, @Nullable CompletableFuture<Reply> accepted) {
-    return gossipBlock(channel, number, block, accepted, /* runsAhead= */ false);
+    return publishing.gossip(messageOf(channel, number, block), accepted);
   }
 
-  /** Gossips a log's block. See {@link Command.Gossip} for the last parameter. */
-  CompletionStage<Void> gossipBlock(
-      ChannelId channel,
-      long number,
-      Bytes block,
-      @Nullable CompletableFuture<Reply> accepted,
-      boolean runsAhead) {
-    return publishing.gossip(messageOf(channel, number, block), accepted, runsAhead);
-  }
-
-  private static GossipMessage messageOf(ChannelId channel, long number, Bytes block) {
+  static GossipMessage messageOf(ChannelId channel, long number, Bytes block) {
     Content content = new Content.DataMessage(new Content.Payload(number, block, List.of()));
     return new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content);
   }

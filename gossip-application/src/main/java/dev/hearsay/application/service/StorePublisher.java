@@ -102,14 +102,15 @@ public final class StorePublisher {
   /**
    * Stores a verified block.
    *
-   * @param durable completes as soon as the block is durable, which is the moment to push it. The
-   *     node must get the block before the height, or it would not notice another writer's block
+   * @param durable completes with the block's link as soon as the block is durable, which is the
+   *     moment to push it. The node must get the block before the height, or it would not notice
+   *     another writer's block
    * @param waits whether the caller waits for the block. Its thread then does the work if it can
    * @return a stage that completes after {@code durable}, once any configuration in the block is in
    *     effect
    */
   public CompletionStage<Void> store(
-      long number, Bytes block, CompletableFuture<Void> durable, boolean waits) {
+      long number, Bytes block, CompletableFuture<BlockLink> durable, boolean waits) {
     BlockLink link = crypto.linkOf(block);
     CompletableFuture<Void> turn = new CompletableFuture<>();
     CompletionStage<Void> appended = turn.thenCompose(_ -> begin(number, block, link, durable));
@@ -192,7 +193,7 @@ public final class StorePublisher {
 
   /** Passes a new block to the follower, which completes {@code durable} if it stores this copy. */
   private CompletionStage<Void> begin(
-      long number, Bytes block, BlockLink link, CompletableFuture<Void> durable) {
+      long number, Bytes block, BlockLink link, CompletableFuture<BlockLink> durable) {
     if (store.isFailing()) {
       store.write(); // A failing store must not collect further blocks in memory.
     }
@@ -211,16 +212,17 @@ public final class StorePublisher {
       follower.add(new Item(number, block, () -> done.complete(null)));
       follower.then(() -> {
         if (!done.isDone()) {
-          var _ = done.thenAccept(durable::complete);
+          var _ = done.thenRun(() -> durable.complete(link));
         }
       });
     });
   }
 
-  private void finish(long number, Bytes block, BlockLink link, CompletableFuture<Void> durable) {
+  private void finish(
+      long number, Bytes block, BlockLink link, CompletableFuture<BlockLink> durable) {
     if (!durable.isDone()) {
       requireStored(number, block, link);
-      durable.complete(null);
+      durable.complete(link);
     }
   }
 

@@ -35,7 +35,7 @@ class MessagePublisherTest {
     Bytes block = authority.newBlock(CHANNEL, 1, Bytes.utf8("hello"));
     byte[] callers = block.toArray();
 
-    var _ = publisher().gossip(message(Bytes.wrap(callers)), null, /* runsAhead= */ false);
+    var _ = publisher().gossip(message(Bytes.wrap(callers)), null);
     Arrays.fill(callers, (byte) 0);
 
     var command = (Command.Gossip) ((Input.Commanded) inbox.getFirst()).command();

@@ -16,6 +16,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelStore;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -104,7 +105,7 @@ final class FollowedMember implements SimulationListener {
   CompletionStage<Void> publish(long number, Bytes block) {
     Run current = run();
     current.channel().publisher().verify(number, block);
-    CompletableFuture<Void> durable = new CompletableFuture<>();
+    CompletableFuture<BlockLink> durable = new CompletableFuture<>();
     var _ = durable.thenCompose(_ -> current.gossip().publish(number, block));
     return current.channel().publisher().store(number, block, durable, /* waits= */ true);
   }
