@@ -9,6 +9,7 @@ import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockHeader;
 import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The hash computations that link a channel's blocks into a chain. */
@@ -24,7 +25,8 @@ public final class BlockHashes {
    * @param number the block number (unsigned)
    */
   public static Bytes headerBytes(long number, Bytes previousHash, Bytes dataHash) {
-    BigInteger unsigned = new BigInteger(Long.toUnsignedString(number));
+    BigInteger unsigned =
+        new BigInteger(1, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     return Bytes.wrap(
         Der.constructed(
             Der.SEQUENCE,
@@ -58,8 +60,7 @@ public final class BlockHashes {
 
   /** Returns whether the data hash in the header matches the block's transactions. */
   public static boolean hasValidDataHash(Block block, HashFunction function) {
-    Bytes[] transactions =
-        block.getData().getDataList().stream().map(ZeroCopy::toBytes).toArray(Bytes[]::new);
+    Bytes[] transactions = SerializedBlocks.transactions(block).toArray(Bytes[]::new);
     return function.hash(transactions).equals(ZeroCopy.toBytes(block.getHeader().getDataHash()));
   }
 

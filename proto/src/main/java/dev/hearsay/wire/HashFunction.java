@@ -23,11 +23,14 @@ public final class HashFunction {
   private final String algorithm;
   private final @Nullable Provider library;
 
+  /** Never updated. Copying a digest is much cheaper than looking up its provider. */
+  private final MessageDigest prototype;
+
   private HashFunction(String algorithm, @Nullable Provider library) {
     this.name = algorithm.replace("SHA-", "SHA").replace('-', '_');
     this.algorithm = algorithm;
     this.library = library;
-    var _ = newDigest(); // Throws if the function does not exist.
+    this.prototype = newDigest();
   }
 
   /**
@@ -64,13 +67,21 @@ public final class HashFunction {
 
   /** Returns the hash of the concatenation of {@code parts}. */
   public Bytes hash(Bytes... parts) {
-    MessageDigest digest = newDigest();
+    MessageDigest digest = copyOfPrototype();
     for (Bytes part : parts) {
       // The digest would copy the read-only buffer that Bytes.asByteBuffer returns.
       ByteBuffer view = part.read(ByteBuffer::wrap);
       digest.update(view);
     }
     return Bytes.wrap(digest.digest());
+  }
+
+  private MessageDigest copyOfPrototype() {
+    try {
+      return (MessageDigest) prototype.clone();
+    } catch (CloneNotSupportedException _) {
+      return newDigest();
+    }
   }
 
   @Override

@@ -114,16 +114,16 @@ public final class ProtobufCodec implements MessageCodec {
 
   @Override
   public Optional<Long> configSequenceOf(Bytes block) {
-    Optional<Bytes> content =
-        SerializedBlocks.transactionsOrNone(block).stream()
-            .findFirst()
-            .flatMap(Transaction::read)
-            .filter(transaction -> transaction.type() == Transaction.CONFIG)
-            .map(Transaction::data);
-    if (content.isEmpty()) {
-      return Optional.empty();
-    }
     try {
+      Optional<Bytes> content =
+          Optional.of(SerializedBlocks.parse(block))
+              .filter(parsed -> parsed.getData().getDataCount() > 0)
+              .flatMap(SerializedBlocks::firstTransaction)
+              .filter(transaction -> transaction.type() == Transaction.CONFIG)
+              .map(Transaction::data);
+      if (content.isEmpty()) {
+        return Optional.empty();
+      }
       ConfigEnvelope envelope =
           BoundedParser.parseAlone(ConfigEnvelope.getDefaultInstance(), content.get());
       return Optional.of(envelope.getConfig().getSequence());

@@ -77,10 +77,18 @@ public final class SerializedBlocks {
    * @throws InvalidProtocolBufferException in the same cases as {@link #parse}
    */
   public static List<Bytes> transactions(Bytes serialized) throws InvalidProtocolBufferException {
-    return ZeroCopy.toBytes(parse(serialized).getData().getDataList());
+    return transactions(parse(serialized));
   }
 
-  /** Works like {@link #transactions}, but returns an empty list if the bytes are not a block. */
+  /** Returns the serialized transactions of a parsed block. */
+  public static List<Bytes> transactions(Block block) {
+    return ZeroCopy.toBytes(block.getData().getDataList());
+  }
+
+  /**
+   * Works like {@link #transactions(Bytes)}, but returns an empty list if the bytes are not a
+   * block.
+   */
   public static List<Bytes> transactionsOrNone(Bytes serialized) {
     try {
       return transactions(serialized);

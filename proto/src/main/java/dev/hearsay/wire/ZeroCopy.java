@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -48,9 +49,11 @@ public final class ZeroCopy {
   }
 
   static List<Bytes> toBytes(List<ByteString> list) {
-    // For an empty list, creating a stream would cost more than all the rest of the work of
+    // For a short list, creating a stream would cost more than all the rest of the work of
     // decoding the enclosing element.
-    return list.isEmpty() ? List.of() : list.stream().map(ZeroCopy::toBytes).toList();
+    Bytes[] views = new Bytes[list.size()];
+    Arrays.setAll(views, index -> toBytes(list.get(index)));
+    return List.of(views);
   }
 
   /**

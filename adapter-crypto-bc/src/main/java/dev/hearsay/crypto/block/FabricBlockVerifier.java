@@ -224,8 +224,7 @@ public final class FabricBlockVerifier {
   // ---- transactions
 
   private Optional<String> problemWithData(Block block) {
-    List<Bytes> transactions =
-        block.getData().getDataList().stream().map(ZeroCopy::toBytes).toList();
+    List<Bytes> transactions = SerializedBlocks.transactions(block);
     if (transactions.isEmpty()) {
       return Optional.of("it contains no transaction");
     }
@@ -233,8 +232,10 @@ public final class FabricBlockVerifier {
     if (first.isEmpty() || !first.get().channel().equals(channel)) {
       return Optional.of("its first transaction does not belong to channel " + channel);
     }
-    if (!transactions.stream().allMatch(Transaction::isCanonical)) {
-      return Optional.of("one of its transactions is malformed");
+    for (Bytes transaction : transactions) {
+      if (!Transaction.isCanonical(transaction)) {
+        return Optional.of("one of its transactions is malformed");
+      }
     }
     if (transactions.size() > 1 && transactions.stream().anyMatch(Transaction::isConfiguration)) {
       return Optional.of("it contains a configuration together with other transactions");

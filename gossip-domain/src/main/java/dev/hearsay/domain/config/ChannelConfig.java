@@ -66,7 +66,12 @@ public record ChannelConfig(
 
   /** Returns whether an organization is one of the application organizations. */
   public boolean hasMember(OrgId org) {
-    return applicationOrgs.stream().anyMatch(member -> member.org().equals(org));
+    for (Organization member : applicationOrgs) {
+      if (member.org().equals(org)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -143,7 +143,11 @@ public final class BlockWindow<M> {
    * @param to the end of the range, exclusive
    */
   public void remove(long from, long to) {
-    List.copyOf(numbers.subSet(from, to)).forEach(this::remove);
+    Long next = numbers.ceiling(from);
+    while (next != null && BlockNumbers.isBelow(next, to)) {
+      remove(next);
+      next = numbers.ceiling(from);
+    }
   }
 
   /** Removes the lowest-numbered block, if there is one. */

@@ -350,6 +350,9 @@ final class Dealer implements MemoryBudget.Holder {
    * expected to need it. The backlog of a congested queue is unlimited.
    */
   long backlogBytes() {
+    if (queue.isEmpty()) {
+      return 0; // The node asks after each step.
+    }
     return isCongested()
         ? UNLIMITED_BACKLOG_BYTES
         : queue.values().stream()

@@ -63,10 +63,12 @@ public record PolicyGroup(Map<String, Policy> policies, Map<String, PolicyGroup>
   }
 
   private boolean areFulfilled(String path, Policy.Share share, Signers signers) {
-    long fulfilled =
-        groups.entrySet().stream()
-            .filter(group -> group.getValue().isFulfilled(pathIn(group.getKey(), path), signers))
-            .count();
+    int fulfilled = 0;
+    for (Map.Entry<String, PolicyGroup> group : groups.entrySet()) {
+      if (group.getValue().isFulfilled(pathIn(group.getKey(), path), signers)) {
+        fulfilled++;
+      }
+    }
     return fulfilled >= share.of(groups.size());
   }
 

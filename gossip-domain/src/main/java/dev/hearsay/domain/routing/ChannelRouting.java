@@ -71,7 +71,9 @@ record ChannelRouting(DisseminationStrategy strategy, int peers, Randomness rand
 
   private static List<OutgoingMessage> of(
       List<OutgoingMessage> batch, Class<? extends Content> kind) {
-    return batch.stream().filter(message -> kind.isInstance(message.content())).toList();
+    List<OutgoingMessage> selected = new ArrayList<>(batch);
+    selected.removeIf(message -> !kind.isInstance(message.content()));
+    return selected;
   }
 
   /** Groups messages by channel, in order of first appearance. */

@@ -77,10 +77,12 @@ public final class PrefixTree {
         branches.computeIfAbsent(branch, _ -> new ArrayList<>()).add(member);
       }
     }
-    return branches.entrySet().stream()
-        .sorted(Comparator.comparingInt(branch -> -branch.getValue().size()))
-        .map(branch -> pick(branch.getValue(), block, branch.getKey().shared()))
-        .toList();
+    List<Map.Entry<Branch, List<M>>> largestFirst = new ArrayList<>(branches.entrySet());
+    largestFirst.sort(Comparator.comparingInt(branch -> -branch.getValue().size()));
+    List<M> hops = new ArrayList<>();
+    largestFirst.forEach(
+        branch -> hops.add(pick(branch.getValue(), block, branch.getKey().shared())));
+    return hops;
   }
 
   private static <M> M pick(List<M> branch, long block, int level) {

@@ -94,10 +94,13 @@ public final class PrefixTreePush implements DisseminationStrategy {
     if (!isPrefixTree()) {
       return List.of();
     }
-    return blocks.stream()
-        .filter(this::admit)
-        .flatMap(block -> block.copiesFor(targetsOf(block, eligible, randomness)).stream())
-        .toList();
+    List<PeerMessage> copies = new ArrayList<>();
+    for (OutgoingMessage block : blocks) {
+      if (admit(block)) {
+        copies.addAll(block.copiesFor(targetsOf(block, eligible, randomness)));
+      }
+    }
+    return copies;
   }
 
   /**

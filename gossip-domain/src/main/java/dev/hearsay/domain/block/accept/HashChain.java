@@ -154,14 +154,20 @@ final class HashChain {
   private void forgetClosedGaps() {
     long height = delivered.height();
     if (height != 0) {
-      hashes.headMap(height - 1).clear();
-      previousHashes.headMap(height).clear();
+      forgetBelow(height - 1, hashes);
+      forgetBelow(height, previousHashes);
     }
     while (hashes.size() > MAX_GAPS) {
       hashes.pollLastEntry();
     }
     while (previousHashes.size() > MAX_GAPS) {
       previousHashes.pollLastEntry();
+    }
+  }
+
+  private static void forgetBelow(long number, TreeMap<Long, Bytes> known) {
+    while (known.lowerKey(number) != null) {
+      known.pollFirstEntry();
     }
   }
 }

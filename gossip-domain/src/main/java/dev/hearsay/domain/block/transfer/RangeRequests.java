@@ -59,7 +59,12 @@ final class RangeRequests {
 
   /** Returns the outstanding request that includes the block, if any. */
   Optional<Request> covering(long number) {
-    return requests.stream().filter(request -> request.covers(number)).findFirst();
+    for (Request request : requests) {
+      if (request.covers(number)) {
+        return Optional.of(request);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether a request with the given nonce is outstanding or has timed out recently. */

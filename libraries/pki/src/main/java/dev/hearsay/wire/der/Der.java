@@ -3,6 +3,7 @@ package dev.hearsay.wire.der;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -198,7 +199,9 @@ public final class Der {
 
   /** Encodes a constructed value from its elements. */
   public static byte[] constructed(int tag, List<byte[]> elements) {
-    return primitive(tag, Bytes.concat(elements.stream().map(Bytes::wrap).toList()).toArray());
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    elements.forEach(content::writeBytes);
+    return primitive(tag, content.toByteArray());
   }
 
   /** Encodes a value from its tag and its content. */
