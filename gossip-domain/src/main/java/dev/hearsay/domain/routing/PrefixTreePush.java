@@ -100,7 +100,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
         copies.addAll(block.copiesFor(targetsOf(block, eligible, randomness)));
       }
     }
-    return copies;
+    return List.copyOf(copies);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -165,7 +166,7 @@ final class HashChain {
     }
   }
 
-  private static void forgetBelow(long number, TreeMap<Long, Bytes> known) {
+  private static void forgetBelow(long number, NavigableMap<Long, Bytes> known) {
     while (known.lowerKey(number) != null) {
       known.pollFirstEntry();
     }
