@@ -10,8 +10,11 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.ReceivedMessage;
@@ -20,18 +23,21 @@ import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.time.Now;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 
 /**
  * Asks a peer whether it has stored a block. A peer that does not send {@linkplain BlockDigests
  * digests} is asked for its own StateInfo instead, because the height that gossip has spread may be
- * from its previous run. A question has no timeout. It gets a negative reply once too many are
- * waiting. Owned by the node loop.
+ * from its previous run. Peers limit the rate of such requests, so the answer also vouches for
+ * later StateInfos of that run, for as long as the link lasts. A question has no timeout. It gets a
+ * negative reply once too many are waiting. Owned by the node loop.
  */
 final class CopyQuestions {
   private static final int MAX_WAITING = 1_024;
   private static final Reply NOT_STORED = new Reply.Stored(/* hasBlock= */ false, Bytes.EMPTY);
+  private static final Reply HIGH_ENOUGH = new Reply.Stored(/* hasBlock= */ true, Bytes.EMPTY);
 
   private final PkiId self;
   private final ChannelState channels;
@@ -40,6 +46,9 @@ final class CopyQuestions {
 
   /** The unanswered questions, oldest first. */
   private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+  /** The incarnation in the last snapshot of each peer and channel. */
+  private final Map<Key, Long> currentRuns = BoundedCollections.map(MAX_WAITING);
 
   /** Identifies an answer. A StateInfo snapshot has the nonce 0, and answers several questions. */
   private record Key(PkiId peer, ChannelId channel, long nonce) {}
@@ -65,7 +74,12 @@ final class CopyQuestions {
       return;
     }
     long nonce = sendsDigests ? BlockDigests.newNonce(services.randomness()) : 0;
-    waiting.add(new Waiting(new Key(peer, channel, nonce), ticket, number));
+    Key answer = new Key(peer, channel, nonce);
+    if (!sendsDigests && isFromCurrentRun(question.peer().stateInfo(), answer)) {
+      outputs.reply(ticket, HIGH_ENOUGH);
+      return;
+    }
+    waiting.add(new Waiting(answer, ticket, number));
     if (waiting.size() > MAX_WAITING) {
       outputs.reply(waiting.remove().ticket(), NOT_STORED);
     }
@@ -85,33 +99,53 @@ final class CopyQuestions {
     List<Waiting> answered = waiting.stream().filter(each -> each.answer().equals(key)).toList();
     for (Waiting question : answered) {
       waiting.remove(question);
-      outputs.reply(question.ticket(), read(message.content(), key.peer(), question.number()));
+      outputs.reply(question.ticket(), read(message.content(), key, question.number()));
     }
     return !answered.isEmpty();
   }
 
-  private Reply read(Content answer, PkiId peer, long number) {
-    Optional<Bytes> digest =
-        switch (answer) {
-          case Content.RemoteStateResponse(var digests) ->
-              digests.stream()
-                  .filter(each -> each.number() == number && !each.block().isEmpty())
-                  .map(Content.Payload::block)
-                  .findFirst();
-          case Content.StateInfoSnapshot snapshot when isStoredBy(peer, number, snapshot) ->
-              Optional.of(Bytes.EMPTY);
-          default -> Optional.empty();
-        };
-    return digest.<Reply>map(it -> new Reply.Stored(/* hasBlock= */ true, it)).orElse(NOT_STORED);
+  /** Records that a peer's links have changed, so the peer may have restarted. */
+  void linksChanged(PkiId peer) {
+    currentRuns.keySet().removeIf(key -> key.peer().equals(peer));
+  }
+
+  private Reply read(Content answer, Key key, long number) {
+    return switch (answer) {
+      case Content.RemoteStateResponse(var digests) ->
+          digests.stream()
+              .filter(each -> each.number() == number && !each.block().isEmpty())
+              .findFirst()
+              .<Reply>map(each -> new Reply.Stored(/* hasBlock= */ true, each.block()))
+              .orElse(NOT_STORED);
+      case Content.StateInfoSnapshot snapshot -> readSnapshot(snapshot, key, number);
+      default -> NOT_STORED;
+    };
   }
 
   /** The StateInfo needs no signature, because its author has sent it on an authenticated link. */
-  private boolean isStoredBy(PkiId peer, long number, Content.StateInfoSnapshot snapshot) {
-    return snapshot.elements().stream()
-        .anyMatch(element ->
-            services.codec().decode(element) instanceof Decoded.Value<SignedMessage>(var message)
-                && message.content() instanceof Content.StateInfo info
-                && info.pkiId().equals(peer)
-                && BlockNumbers.isBelow(number, info.properties().ledgerHeight()));
+  private Reply readSnapshot(Content.StateInfoSnapshot snapshot, Key key, long number) {
+    Optional<StateInfo> own =
+        snapshot.elements().stream()
+            .flatMap(element -> decode(element).stream())
+            .filter(info -> info.pkiId().equals(key.peer()))
+            .findFirst();
+    own.ifPresent(info -> currentRuns.put(key, info.time().incarnation()));
+    return own.filter(info -> BlockNumbers.isBelow(number, info.properties().ledgerHeight()))
+        .map(_ -> HIGH_ENOUGH)
+        .orElse(NOT_STORED);
+  }
+
+  private boolean isFromCurrentRun(Envelope stateInfo, Key key) {
+    return decode(stateInfo)
+        .map(info -> info.time().incarnation())
+        .filter(incarnation -> incarnation.equals(currentRuns.get(key)))
+        .isPresent();
+  }
+
+  private Optional<StateInfo> decode(Envelope envelope) {
+    return services.codec().decode(envelope) instanceof Decoded.Value<SignedMessage>(var message)
+            && message.content() instanceof StateInfo info
+        ? Optional.of(info)
+        : Optional.empty();
   }
 }

@@ -135,12 +135,14 @@ final class MessageRouter implements ConnectionListener {
 
   @Override
   public void proved(ValidatedIdentity identity, Now now) {
+    components.copyQuestions.linksChanged(identity.pkiId());
     components.identities.put(identity, now);
   }
 
   @Override
   public void disconnected(PkiId peer, Now now) {
     components.blockFetches.disconnected(peer);
+    components.copyQuestions.linksChanged(peer);
     components.channels.disconnected(peer, now);
   }
 

@@ -131,19 +131,30 @@ public final class CopyCheck {
     Unanswered question = new Unanswered(polls, earlier == null ? PATIENCE : 2 * earlier.patience);
     unanswered.put(id, question);
     var _ =
-        node.request(new Command.AskForCopy(node.channel(), peer, number))
-            .thenCompose(reply -> examine(peer.member(), (Reply.Stored) reply))
+        ask(peer)
+            .thenCompose(answer -> examine(peer, answer))
             .whenComplete((_, _) -> ended(id, question));
   }
 
-  private CompletionStage<Void> examine(NetworkMember peer, Reply.Stored answer) {
+  private CompletionStage<Reply.Stored> ask(ChannelPeer peer) {
+    return node.request(new Command.AskForCopy(node.channel(), peer, number))
+        .thenApply(Reply.Stored.class::cast);
+  }
+
+  private CompletionStage<Void> examine(ChannelPeer peer, Reply.Stored answer) {
     if (answer.digest().equals(digest)) {
-      settle(peer, /* isHolder= */ true);
+      settle(peer.member(), /* isHolder= */ true);
     } else if (answer.hasBlock()) {
-      return node.fetch(peer.address(), new RemoteStateRequest(number, number))
-          .thenAccept(blocks -> examine(peer, answer, blocks));
+      return readBack(peer, answer).thenAccept(blocks -> examine(peer.member(), answer, blocks));
     }
     return CompletableFuture.completedStage(null);
+  }
+
+  /** Asks again afterward, because a later run of the peer may have returned the block. */
+  private CompletionStage<List<Payload>> readBack(ChannelPeer peer, Reply.Stored answer) {
+    return node.fetch(peer.member().address(), new RemoteStateRequest(number, number))
+        .thenCompose(
+            blocks -> ask(peer).thenApply(again -> again.equals(answer) ? blocks : List.of()));
   }
 
   /** The block may come from the peer's memory, so it never overrules a digest from its store. */
@@ -198,6 +209,7 @@ public final class CopyCheck {
       throw new ForkedBlockException(
           node.channel(),
           number,
+          "confirmed",
           "%s have it, and peer %s has another block with this number"
               .formatted(count, forked.preferredEndpoint()));
     }

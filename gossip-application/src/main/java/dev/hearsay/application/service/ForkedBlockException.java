@@ -4,10 +4,10 @@ package dev.hearsay.application.service;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * Thrown when a block is not published because it does not belong to its channel's chain. Either
- * this node has a different block with the same number, or the block's hashes do not match those of
- * the adjacent blocks. Either another publisher was active at the same time, or this block or an
- * earlier one was gossiped with a number that is not the block's own.
+ * Thrown when a block is not published or confirmed because it does not belong to its channel's
+ * chain. Either this node has a different block with the same number, or the block's hashes do not
+ * match those of the adjacent blocks. Either another publisher was active at the same time, or this
+ * block or an earlier one was gossiped with a number that is not the block's own.
  */
 public final class ForkedBlockException extends RuntimeException {
 
@@ -20,8 +20,13 @@ public final class ForkedBlockException extends RuntimeException {
    * @param detail a description of the problem
    */
   public ForkedBlockException(ChannelId channel, long number, String detail) {
+    this(channel, number, "published", detail);
+  }
+
+  /** Creates an exception whose message says that the block is not in the given state. */
+  ForkedBlockException(ChannelId channel, long number, String state, String detail) {
     super(
-        "block %s of channel '%s' is not published: %s"
-            .formatted(Long.toUnsignedString(number), channel, detail));
+        "block %s of channel '%s' is not %s: %s"
+            .formatted(Long.toUnsignedString(number), channel, state, detail));
   }
 }

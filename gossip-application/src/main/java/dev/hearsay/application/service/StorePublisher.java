@@ -265,7 +265,8 @@ public final class StorePublisher {
         .filter(
             stored -> link.isKnown() ? link.equals(crypto.linkOf(stored)) : block.equals(stored))
         .isEmpty()) {
-      throw new ForkedBlockException(channel, number, "the store does not have this block");
+      throw new ForkedBlockException(
+          channel, number, "the store has another block with this number, or has skipped it");
     }
   }
 

@@ -6,25 +6,33 @@ import static dev.hearsay.testkit.simulation.Networks.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.follower.ChannelGossip;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.CopyCheck;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GapPolicy;
+import dev.hearsay.domain.block.serve.BlockDigests;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.testkit.simulation.Networks;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationSettings;
 import dev.hearsay.wire.ProtobufCodec;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -156,6 +166,19 @@ final class ConfirmedWritesTest {
       members.get(index).kill();
       members.set(index, newMember(members.get(index).node));
     }
+
+    /** Restarts a node without a store. It does not announce its new height. */
+    void restartWithBlockInMemory(int index, long number, Bytes block) {
+      replaceStore(index);
+      SimulatedNode node = members.get(index).node;
+      node.start();
+      node.command(new Command.JoinChannel(config));
+      var _ =
+          node.discardOutbound(
+              sent -> simulation.decode(sent).content() instanceof Content.StateInfo);
+      simulation.run(Duration.ofMillis(100));
+      node.command(simulation.gossip(CHANNEL, number, block));
+    }
   }
 
   static LongStream manySeeds() {
@@ -226,7 +249,7 @@ final class ConfirmedWritesTest {
 
     assertThatThrownBy(both::fail)
         .isInstanceOf(ForkedBlockException.class)
-        .hasMessageContainingAll("only 1 of 2 peers", "peer0");
+        .hasMessageContainingAll("is not confirmed", "only 1 of 2 peers", "peer0");
     assertThat(network.awaitCopies(writer, 1, Duration.ofSeconds(30)).isConfirmed()).isTrue();
   }
 
@@ -259,19 +282,77 @@ final class ConfirmedWritesTest {
     FollowedMember writer = network.members.getFirst();
     assertThat(network.publish(writer)).isTrue();
     network.simulation.run(Duration.ofSeconds(10));
-    network.replaceStore(1);
-    FollowedMember peer = network.members.get(1);
-    peer.node.start();
-    peer.node.command(new Command.JoinChannel(network.config));
-    var _ =
-        peer.node.discardOutbound(
-            sent -> network.simulation.decode(sent).content() instanceof Content.StateInfo);
-    network.simulation.run(Duration.ofMillis(100));
-    peer.node.command(network.simulation.gossip(CHANNEL, 1, writer.store.read(1).orElseThrow()));
+    network.restartWithBlockInMemory(1, 1, writer.store.read(1).orElseThrow());
 
     CopyCheck check = network.awaitCopies(writer, 1, Duration.ofSeconds(20));
 
     assertThatThrownBy(check::fail).isInstanceOf(TimeoutException.class);
+  }
+
+  /** The peer's first run has shown its incarnation, and has announced the second block. */
+  @Test
+  void earlierConfirmationDoesNotVouchForARestartedPeer() {
+    Network network = new Network(1, Proof.READ_BACK, 2, 0);
+    FollowedMember writer = network.members.getFirst();
+    assertThat(network.publish(writer)).isTrue();
+    assertThat(network.awaitCopies(writer, 1, Duration.ofSeconds(10)).isConfirmed()).isTrue();
+    assertThat(network.publish(writer)).isTrue();
+    network.simulation.run(Duration.ofSeconds(10));
+    network.restartWithBlockInMemory(1, 2, writer.store.read(2).orElseThrow());
+
+    CopyCheck check = network.awaitCopies(writer, 1, Duration.ofSeconds(20));
+
+    assertThatThrownBy(check::fail).isInstanceOf(TimeoutException.class);
+  }
+
+  /** A request can wait in the writer's send queue until the peer is back. */
+  @Test
+  void blockThatALaterRunReturnsDoesNotCount() {
+    Network network = new Network(1, Proof.READ_BACK, 2, 0);
+    FollowedMember writer = network.members.getFirst();
+    assertThat(network.publish(writer)).isTrue();
+    network.simulation.run(Duration.ofSeconds(10));
+    Bytes block = writer.store.read(1).orElseThrow();
+    CompletableFuture<Void> peerIsBack = new CompletableFuture<>();
+    MessageCryptoService crypto = writer.node.crypto();
+    ChannelGossip delayed = fetchingAfter(peerIsBack, writer.run().gossip());
+    CopyCheck check = new CopyCheck(delayed, crypto, 1, BlockDigests.of(block, crypto), 1);
+    check.poll();
+    network.simulation.run(Duration.ofSeconds(1));
+    network.restartWithBlockInMemory(1, 1, block);
+    network.simulation.run(Duration.ofSeconds(10));
+
+    peerIsBack.complete(null);
+    network.simulation.run(Duration.ofSeconds(10));
+
+    assertThat(check.isConfirmed()).isFalse();
+  }
+
+  private static ChannelGossip fetchingAfter(CompletionStage<Void> gate, ChannelGossip node) {
+    InvocationHandler handler =
+        (_, method, arguments) ->
+            method.getName().equals("fetch")
+                ? gate.thenCompose(
+                    _ -> node.fetch((PeerAddress) arguments[0], (RemoteStateRequest) arguments[1]))
+                : method.invoke(node, arguments);
+    Class<?>[] types = {ChannelGossip.class};
+    return (ChannelGossip) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 8})
+  void readingBackStaysWithinThePeersRateLimits(int nodes) {
+    Network network = new Network(nodes, Proof.READ_BACK, nodes, 0);
+    FollowedMember writer = network.members.getFirst();
+
+    for (int block = 0; block < 30; block++) {
+      assertThat(network.publish(writer)).isTrue();
+      assertThat(network.awaitCopies(writer, 1, Duration.ofSeconds(1)).isConfirmed()).isTrue();
+    }
+
+    assertThat(network.members)
+        .flatMap(member -> Networks.rejections(member.node))
+        .doesNotContain(Rejection.OVERLOADED);
   }
 
   /** Each block follows the previous one at once, so Fabric's push would batch it. */
