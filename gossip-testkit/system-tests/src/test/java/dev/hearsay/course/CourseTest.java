@@ -84,8 +84,14 @@ class CourseTest {
 
   @ParameterizedTest
   @MethodSource("exercises")
-  void checksFailAtFirstAndPassQuietlyWithTheSolution(String exercise) {
+  @Tag("nightly")
+  void checksFailAtFirstWithAReadableReason(String exercise) {
     assertThat(reasonOf(unsolved.check(numberOf(exercise)))).doesNotContain("Exception", ".java:");
+  }
+
+  @ParameterizedTest
+  @MethodSource("exercises")
+  void checksPassQuietlyWithTheSolution(String exercise) {
     assertThat(checkSolution(numberOf(exercise)).expectSuccess())
         .contains(marksOf(exercise).keySet().stream().map(part -> "PASS " + part).toList())
         .doesNotContain("WARN", "INFO", "SLF4J");

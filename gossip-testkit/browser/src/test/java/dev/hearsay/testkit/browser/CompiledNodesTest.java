@@ -20,15 +20,24 @@ final class CompiledNodesTest {
 
   private static final int MILLIS = 2_500;
 
-  private static final List<String> SCRIPTS =
-      LongStream.rangeClosed(1, 30).mapToObj(RandomScripts::of).toList();
-
-  /** The state has a hash over everything that the nodes have received. */
   @Test
   void nodesInAPageDoTheSameAsOnTheJvm() {
-    CompletableFuture<List<String>> compiled = CompletableFuture.supplyAsync(this::runsOfPage);
+    assertSameRuns(LongStream.rangeClosed(1, 8));
+  }
+
+  @Test
+  @Tag("nightly")
+  void nodesInAPageDoTheSameForMoreSeeds() {
+    assertSameRuns(LongStream.rangeClosed(9, 30));
+  }
+
+  /** The state has a hash over everything that the nodes have received. */
+  private static void assertSameRuns(LongStream seeds) {
+    List<String> scripts = seeds.mapToObj(RandomScripts::of).toList();
+    CompletableFuture<List<String>> compiled =
+        CompletableFuture.supplyAsync(() -> runsOfPage(scripts));
     List<String> expected =
-        SCRIPTS.stream()
+        scripts.stream()
             .map(script -> Nodes.open(script) + Nodes.run(MILLIS) + Nodes.state() + Nodes.events())
             .toList();
 
@@ -36,10 +45,10 @@ final class CompiledNodesTest {
   }
 
   /** The page is opened from disk. */
-  private List<String> runsOfPage() {
+  private static List<String> runsOfPage(List<String> scripts) {
     try (Chromium page = new Chromium()) {
       page.open(Path.of("target/hearsay.html").toUri());
-      return SCRIPTS.stream().map(script -> run(script, page)).toList();
+      return scripts.stream().map(script -> run(script, page)).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -132,6 +132,7 @@ class ScenesTest {
   }
 
   @Test
+  @Tag("nightly")
   void keysAreEnoughInADarkAndNarrowWindow() {
     page.resize(390, 800);
     page.prefer("prefers-color-scheme", "dark");

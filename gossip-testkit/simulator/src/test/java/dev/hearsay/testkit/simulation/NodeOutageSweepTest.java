@@ -131,11 +131,20 @@ class NodeOutageSweepTest {
             LongStream.rangeClosed(first, newest).boxed().toList());
   }
 
-  static List<LostContact> lostContacts() {
+  /** The outages end just before and just after the blocks' lifetime. */
+  static List<LostContact> borderlineLostContacts() {
+    return lostContacts(99, 110);
+  }
+
+  static List<LostContact> otherLostContacts() {
+    return lostContacts(10, 90, 250);
+  }
+
+  private static List<LostContact> lostContacts(int... percentsOfLifetime) {
     List<LostContact> all = new ArrayList<>();
     for (Cause cause : Cause.values()) {
       for (int peers : new int[] {1, 3}) {
-        for (int percent : new int[] {10, 90, 99, 110, 250}) {
+        for (int percent : percentsOfLifetime) {
           for (Start start : Start.values()) {
             all.add(new LostContact(cause, peers, percent, start, /* isStalled= */ false));
           }
@@ -146,8 +155,15 @@ class NodeOutageSweepTest {
     return all;
   }
 
+  @Tag("nightly")
   @ParameterizedTest
-  @MethodSource("lostContacts")
+  @MethodSource("otherLostContacts")
+  void applicationGetsEveryBlockAfterShortAndLongOutages(LostContact outage) {
+    applicationGetsEveryBlockAfterTheNodeLosesContact(outage);
+  }
+
+  @ParameterizedTest
+  @MethodSource("borderlineLostContacts")
   void applicationGetsEveryBlockAfterTheNodeLosesContact(LostContact outage) {
     List<SimulatedNode> bystanders = new ArrayList<>();
     for (int number = 1; number < outage.peers(); number++) {

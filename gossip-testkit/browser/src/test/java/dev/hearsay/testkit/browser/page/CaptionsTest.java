@@ -94,11 +94,23 @@ class CaptionsTest {
     page.close();
   }
 
-  /** A sentence that no run shows has not been checked, or can be deleted from the claims. */
   @Test
   void everySentenceIsAKnownClaimThatTheTraceBearsOut() {
-    // The seed also selects the scene, so each of the ten scenes is played three times.
-    for (int seed = 0; seed < 30; seed++) {
+    playAndCheck(/* timesPerScene= */ 1);
+  }
+
+  /** A sentence that no run shows has not been checked, or can be deleted from the claims. */
+  @Test
+  @Tag("nightly")
+  void everyClaimIsMadeInSomeRun() {
+    playAndCheck(/* timesPerScene= */ 3);
+
+    assertThat(page.evaluate("unusedClaims()")).isEqualTo(List.of());
+  }
+
+  private static void playAndCheck(int timesPerScene) {
+    // The seed also selects one of the ten scenes.
+    for (int seed = 0; seed < 10 * timesPerScene; seed++) {
       assertThat(page.evaluate("experiment(%s)".formatted(seed))).isEqualTo(List.of());
     }
     LAST_CAPTIONS.forEach((fragment, expected) -> {
@@ -106,7 +118,5 @@ class CaptionsTest {
       assertThat(page.evaluate("played.faults")).as(fragment).isEqualTo(List.of());
       assertThat(page.evaluate("played.captions")).as(fragment).asString().contains(expected);
     });
-
-    assertThat(page.evaluate("unusedClaims()")).isEqualTo(List.of());
   }
 }
