@@ -43,6 +43,11 @@ class ChannelLogInteropTest {
 
       await().atMost(TIMEOUT).until(() -> received.size() >= network.height() - 1);
       log.awaitCopies(1, TIMEOUT);
+
+      // This confirmation relies on a gossiped height, because the peer's run is known by now.
+      network.orderBlocks(1);
+      log.awaitConsumed(network.height() - 1, TIMEOUT);
+      log.awaitCopies(1, TIMEOUT);
     }
 
     assertThat(received)
