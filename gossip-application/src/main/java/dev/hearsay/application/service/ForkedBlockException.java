@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 /**
  * Thrown when a block is not published or confirmed because it does not belong to its channel's
  * chain. Either this node has a different block with the same number, or the block's hashes do not
- * match those of the adjacent blocks. Either another publisher was active at the same time, or this
- * block or an earlier one was gossiped with a number that is not the block's own.
+ * match those of the adjacent blocks. The cause is a concurrent publisher, or this block or an
+ * earlier one was gossiped with a number that is not the block's own.
  */
 public final class ForkedBlockException extends RuntimeException {
 

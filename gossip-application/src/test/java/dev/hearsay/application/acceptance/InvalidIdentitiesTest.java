@@ -8,12 +8,8 @@ import static dev.hearsay.application.acceptance.ObservedNetwork.idOf;
 import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.node.DrivenNode;
-import dev.hearsay.application.node.GossipNode;
-import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -100,30 +96,6 @@ class InvalidIdentitiesTest {
   private static NodeMaker at(AtomicReference<Instant> date) {
     UnaryOperator<Now> clock =
         now -> new Now(now.elapsedNanos(), Objects.requireNonNull(date.get()));
-    return (settings, self, ports, environment, created) ->
-        new NodeWithClock(
-            new GossipNode(settings, self, ports, environment, clock.apply(created)), clock);
-  }
-
-  private record NodeWithClock(DrivenNode node, UnaryOperator<Now> clock) implements DrivenNode {
-    @Override
-    public void start(Now moment) {
-      node.start(clock.apply(moment));
-    }
-
-    @Override
-    public void step(Input input, Now moment) {
-      node.step(input, clock.apply(moment));
-    }
-
-    @Override
-    public void show() {
-      node.show();
-    }
-
-    @Override
-    public NodeView view() {
-      return node.view();
-    }
+    return InterceptedNode.maker(clock, _ -> {});
   }
 }

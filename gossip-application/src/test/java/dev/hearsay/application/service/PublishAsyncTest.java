@@ -7,20 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.acceptance.InterceptedNode;
 import dev.hearsay.application.acceptance.RunningNodes;
-import dev.hearsay.application.node.DrivenNode;
-import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeMaker;
-import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.ChannelStore;
-import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,8 +146,13 @@ class PublishAsyncTest {
   void onlyAnAsynchronousPublisherIsPacedByThePeersQueues() {
     Queue<Command.Gossip> commands = new ConcurrentLinkedQueue<>();
     NodeMaker observed =
-        (settings, self, ports, environment, now) ->
-            new GossipObserver(new GossipNode(settings, self, ports, environment, now), commands);
+        InterceptedNode.maker(
+            now -> now,
+            input -> {
+              if (input instanceof Input.Commanded(long _, Command.Gossip command)) {
+                commands.add(command);
+              }
+            });
     GossipService writer = nodes.node("c").org(ORG).maker(observed).start();
     ChannelLog observedLog = writer.follow(config, new InMemoryChannelStore(), (_, _) -> {});
 
@@ -160,32 +162,6 @@ class PublishAsyncTest {
 
     await().atMost(TIMEOUT).until(() -> commands.size() == 3);
     assertThat(commands).map(Command.Gossip::runsAhead).containsExactly(false, true, false);
-  }
-
-  private record GossipObserver(DrivenNode node, Queue<Command.Gossip> commands)
-      implements DrivenNode {
-    @Override
-    public void start(Now moment) {
-      node.start(moment);
-    }
-
-    @Override
-    public void step(Input input, Now moment) {
-      if (input instanceof Input.Commanded(long _, Command.Gossip command)) {
-        commands.add(command);
-      }
-      node.step(input, moment);
-    }
-
-    @Override
-    public void show() {
-      node.show();
-    }
-
-    @Override
-    public NodeView view() {
-      return node.view();
-    }
   }
 
   @Test
